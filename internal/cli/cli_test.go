@@ -99,7 +99,7 @@ func (f failing) Write([]byte) (int, error) { return 0, f.err }
 
 func TestWalk(t *testing.T) {
 	t.Chdir(t.TempDir())
-	for _, name := range []string{"s/b.dlk", "s/a.dlk", "s/sub/c.dlk", "s/.hidden/x.dlk", "s/.x.dlk", "s/note.txt", "s/named.dlk/d.dlk", "s/X.DLK", "s/.Y.DLK"} {
+	for _, name := range []string{"s/b.dlk", "s/a.dlk", "s/sub/c.dlk", "s/.hidden/x.dlk", "s/node_modules/x.dlk", "s/.x.dlk", "s/note.txt", "s/named.dlk/d.dlk", "s/X.DLK", "s/.Y.DLK"} {
 		put(t, name, "")
 	}
 	for link, target := range map[string]string{"s/loop": "..", "s/sub/up": "..", "s/dead.dlk": "nowhere", "s/link.dlk": "a.dlk"} {

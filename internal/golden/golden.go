@@ -185,8 +185,11 @@ func goldenFolders(root string, known map[string]string) ([]string, error) {
 	return slices.Compact(roots), err
 }
 
-// Hidden tells whether a file of this name is passed over when a folder is searched: ".git" and the like.
-func Hidden(name string) bool { return len(name) > 1 && name[0] == '.' && name != ".." }
+// Hidden tells whether a file of this name is passed over when a folder is searched: ".git" and the like, and
+// "node_modules", which holds other people's files by the ten thousand.
+func Hidden(name string) bool {
+	return len(name) > 1 && name[0] == '.' && name != ".." || name == "node_modules"
+}
 
 // Load reads a golden. The error is fs.ErrNotExist where there is none.
 func Load(path string) ([]byte, error) {
