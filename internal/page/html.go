@@ -58,16 +58,23 @@ func marked(spans []Span) string {
 	return b.String()
 }
 
-// longTable is how many rows a table may have before its class says that a browser need not draw it until it is looked at.
-const longTable = 200
+// longTable is how many rows a table may have. A browser lays a table out as a whole, so a longer one is written in parts, whose class
+// says that they need not be drawn until they are looked at.
+const longTable = 100
 
-// html leaves out the end tags that HTML does not need: a long run has thousands of rows.
 func (g *Table) html(put func(string)) {
-	if len(g.rows) > longTable {
-		put("<div class=\"table long\"><table>\n")
-	} else {
-		put("<div class=\"table\"><table>\n")
+	if len(g.rows) <= longTable {
+		g.htmlPart(put, "table", g.rows)
+		return
 	}
+	for rows := range slices.Chunk(g.rows, longTable) {
+		g.htmlPart(put, "table long", rows)
+	}
+}
+
+// htmlPart leaves out the end tags that HTML does not need: a long run has thousands of rows.
+func (g *Table) htmlPart(put func(string), class string, rows [][]Cell) {
+	put(`<div class="` + class + "\"><table>\n")
 	if slices.ContainsFunc(g.head, func(h string) bool { return h != "" }) {
 		put("<thead><tr>")
 		for i, h := range g.head {
@@ -80,7 +87,7 @@ func (g *Table) html(put func(string)) {
 		put("\n")
 	}
 	put("<tbody>\n")
-	for _, row := range g.rows {
+	for _, row := range rows {
 		put("<tr>")
 		for i, c := range row {
 			put(g.open("td", i) + marked(c))

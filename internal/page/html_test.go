@@ -41,3 +41,20 @@ func TestHTML(t *testing.T) {
 		t.Errorf("%s", b.String())
 	}
 }
+
+func TestALongTableComesInParts(t *testing.T) {
+	var p Page
+	table := p.Table("head")
+	for range 2*longTable + 1 {
+		table.Row(Say("cell"))
+	}
+	var b strings.Builder
+	if err := p.HTML(&b); err != nil {
+		t.Fatal(err)
+	}
+	for text, want := range map[string]int{`class="table long"`: 3, "<th>head": 3, "<td>cell": 2*longTable + 1} {
+		if got := strings.Count(b.String(), text); got != want {
+			t.Errorf("%s stands there %d times, want %d", text, got, want)
+		}
+	}
+}

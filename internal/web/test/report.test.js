@@ -203,7 +203,16 @@ test('nobody has to wait for a long run', on('long.html', {}, async (page, busy)
     }
   }, keys);
   const step = (await busy() - opened) / keys;
-  console.log(`10,000 steps: open after ${opened.toFixed(2)} s of work, ${(step * 1000).toFixed(1)} ms a step`);
+  const before = await busy(), frames = 40;
+  await page.evaluate(async (frames) => {
+    for (let i = 0; i < frames; i++) {
+      scrollBy(0, 300);
+      await new Promise(requestAnimationFrame);
+    }
+  }, frames);
+  const frame = (await busy() - before) / frames;
+  console.log(`10,000 steps: open after ${opened.toFixed(2)} s of work, ${(step * 1000).toFixed(1)} ms a step, ${(frame * 1000).toFixed(1)} ms a frame of scrolling`);
+  assert.ok(frame < 1 / 30, `a frame of scrolling takes ${frame} s`);
   assert.ok(opened < 2, `it took ${opened} s`);
   assert.ok(step < 0.05, `a step takes ${step} s`);
 }));
