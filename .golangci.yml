@@ -363,7 +363,7 @@ linters:
       - linters: [forbidigo]
         path: ^cmd/[a-z-]+/main\.go$
       - linters: [forbidigo]
-        path: ^internal/web/webtest/
+        path: ^internal/(effort|web/webtest)/
       - linters: [forbidigo]
         path: ^engine/
         text: lies open

@@ -47,7 +47,7 @@ func ExamplePlay_errors() {
 
 // The repository's own schedules are tested the way that others test theirs.
 func TestScenarios(t *testing.T) {
-	dlocktest.Run(t, "../scenarios/*.dlk", "../scenarios/incidents/*.dlk")
+	dlocktest.Run(t, "../scenarios/*.dlk", "../scenarios/*/*.dlk")
 }
 
 // What a program reads is what the command line prints, for every kind of block.

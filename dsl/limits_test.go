@@ -81,6 +81,7 @@ func TestHostileTexts(t *testing.T) {
 
 // A limit stops at the limit and not before it.
 func TestLimitsAreExact(t *testing.T) {
+	effort.Slow(t, "it parses the largest files that there can be")
 	t.Parallel()
 	fits := map[string]string{
 		"file":        "at 0 A read\n" + strings.Repeat("# x\n", MaxFileSize/4-3),

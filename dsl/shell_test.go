@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"dlock/dsl"
+	"dlock/internal/effort"
 )
 
 func TestShellFile(t *testing.T) {
@@ -27,10 +28,7 @@ func TestShellFile(t *testing.T) {
 
 // What a shell makes of a word is the word again.
 func TestAShellReadsShellWords(t *testing.T) {
-	bash, err := exec.LookPath("bash")
-	if err != nil {
-		t.Skip("no bash")
-	}
+	bash := effort.Program(t, "bash")
 	for _, word := range []string{"a b", "$(echo x)`echo y`", `it's "so" \n`, "a\x1b[2J'\\\n\xff0", "!x *?~", "\u202eab"} {
 		out, err := exec.CommandContext(t.Context(), bash, "-c", "printf %s "+dsl.ShellWord(word)).Output()
 		if err != nil || string(out) != word {

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"dlock/dsl"
+	"dlock/internal/effort"
 	"dlock/scenarios"
 )
 
@@ -167,10 +168,8 @@ func compare(t *testing.T, mark func(look) string, engine func(from, to string) 
 
 // The engine of VS Code marks every word of the language, and no name.
 func TestTextMate(t *testing.T) {
-	node, err := exec.LookPath("node")
-	if _, missing := os.Stat("vscode/node_modules/vscode-textmate"); err != nil || missing != nil {
-		t.Skip("NOT RUN: `npm ci` in editors/vscode installs the engine, and so does .ci/run")
-	}
+	effort.Slow(t, "it colours every example")
+	node := effort.Node(t, "vscode")
 	compare(t, func(l look) string { return l.scope + ".dlk" }, func(from, to string) *exec.Cmd {
 		return exec.CommandContext(t.Context(), node, "vscode/test/marks.js", from, to)
 	})
@@ -178,10 +177,8 @@ func TestTextMate(t *testing.T) {
 
 // Vim's syntax, here in Neovim, marks the same.
 func TestVimSyntax(t *testing.T) {
-	nvim, err := exec.LookPath("nvim")
-	if err != nil {
-		t.Skip("NOT RUN: Neovim is not installed; .ci/run installs it")
-	}
+	effort.Slow(t, "it colours every example")
+	nvim := effort.Program(t, "nvim")
 	compare(t, func(l look) string { return l.group }, func(from, to string) *exec.Cmd {
 		cmd := exec.CommandContext(t.Context(), nvim, "--headless", "--clean", "-n", "--cmd", "set runtimepath^=vim", "-S", "testdata/marks.vim")
 		cmd.Env = append(os.Environ(), "FROM="+from, "TO="+to, "HOME="+t.TempDir())

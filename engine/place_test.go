@@ -4,10 +4,12 @@ import (
 	"testing"
 
 	"dlock/engine"
+	"dlock/internal/effort"
 )
 
 // A server that looks through many leases for each request reaches the limit of requests sooner: a run has to end within seconds.
 func TestManyPlacesCountAsRequests(t *testing.T) {
+	effort.Slow(t, "it runs to the limit of requests")
 	const clients, horizon = 641, 600
 	asked := func(permits int) (*engine.Record, int) {
 		p := &engine.Program{Settings: engine.Settings{Servers: 1, Quorum: 1, Leases: true, OwnerCheck: true, Permits: permits, Horizon: horizon}}

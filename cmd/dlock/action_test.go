@@ -8,14 +8,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"dlock/internal/effort"
 )
 
 // TestAction does what the GitHub action of this repository does in somebody else's.
 func TestAction(t *testing.T) {
-	bash, err := exec.LookPath("bash")
-	if err != nil {
-		t.Skip("bash is not installed")
-	}
+	bash := effort.Program(t, "bash")
 	action, err := filepath.Abs("../../.github/actions/schedules")
 	if err != nil {
 		t.Fatal(err)

@@ -89,7 +89,7 @@ func TestBounds(t *testing.T) {
 			ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 			cmd := exec.CommandContext(ctx, "dlock", b.command, file)
 			var errs bytes.Buffer
-			cmd.Stderr = &errs
+			cmd.Env, cmd.Stderr = []string{}, &errs // GOGC and the like would change what is measured
 			err := cmd.Run()
 			cancel()
 			state := cmd.ProcessState

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"dlock/internal/effort"
 )
 
 // What a person does first in Neovim: open a file, see its errors, mend one, and put the file into the standard layout.
@@ -35,10 +37,7 @@ vim.cmd('quitall!')
 `
 
 func TestNeovim(t *testing.T) {
-	nvim, err := exec.LookPath("nvim")
-	if err != nil {
-		t.Skip("Neovim is not installed; .ci/run installs it")
-	}
+	nvim := effort.Program(t, "nvim")
 	dlock, err := exec.LookPath("dlock")
 	if err != nil {
 		t.Fatal(err)

@@ -11,10 +11,13 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"dlock/internal/effort"
 )
 
 // An interrupt that comes while a huge file is parsed, compiled or run is answered at once, by every command.
 func TestHugeFilesAnswerAnInterrupt(t *testing.T) {
+	effort.Slow(t, "every command reads a megabyte")
 	dlock, err := exec.LookPath("dlock")
 	if err != nil {
 		t.Fatal(err)

@@ -11,11 +11,14 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"dlock/internal/effort"
 )
 
 // The program is killed at random moments while it writes. Every file is then the old one or the new one, whole, and the
 // next run leaves nothing of its own behind.
 func TestAKilledProgramLosesNoFile(t *testing.T) {
+	effort.Slow(t, "it starts and kills dozens of processes")
 	dlock, err := exec.LookPath("dlock")
 	if err != nil {
 		t.Fatal(err)

@@ -176,7 +176,7 @@ func TestBruteAgrees(t *testing.T) {
 	}
 	texts := map[string][]byte{"families.dlk": []byte(families), "same.dlk": []byte(sameText)}
 	names := []string{"families.dlk", "same.dlk"}
-	if effort.Long {
+	if effort.Full {
 		names, texts["three.dlk"] = append(names, "three.dlk"), []byte(threeClients)
 	}
 	for _, name := range files {

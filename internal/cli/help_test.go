@@ -10,6 +10,8 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"dlock/internal/effort"
+
 	"github.com/spf13/cobra"
 )
 
@@ -95,6 +97,7 @@ func TestEveryCommandIsInOneGroup(t *testing.T) {
 
 // Every example in the help runs as it stands, in the folder of the repository, in the order in which help shows them.
 func TestExamplesOfHelpRun(t *testing.T) {
+	effort.Slow(t, "several of them run every scenario")
 	desk := t.TempDir()
 	copyOf(t, filepath.Join("..", ".."), desk)
 	t.Chdir(desk)

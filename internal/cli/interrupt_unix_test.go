@@ -11,6 +11,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"dlock/internal/effort"
 )
 
 // interrupting interrupts this process while its text is read, and lets the command wait for longer than patience.
@@ -29,6 +31,7 @@ func (r interrupting) Read(p []byte) (int, error) {
 
 // An interrupt is answered at once, and what was cut off prints no result.
 func TestInterruptedCommandsPrintNoResult(t *testing.T) {
+	effort.Slow(t, "it waits for the patience of seven commands")
 	for _, command := range []string{"check", "fmt", "list", "run", "why", "explore", "sweep"} {
 		var out, err bytes.Buffer
 		in := interrupting{strings.NewReader("at  0  A acquire ttl 5\n")}

@@ -33,7 +33,7 @@ func TestNoLineIsTooWide(t *testing.T) {
 		[]string{"explore", every}, []string{"explore", every, "--full"}, []string{"matrix", dir, "--over", "fencing=off,on"})
 	for w, columns := range []int{60, 80, 100} {
 		for i, c := range commands {
-			if !effort.Long && i/2%3 != w {
+			if !effort.Full && i/2%3 != w {
 				continue // each file has a turn at one width
 			}
 			_, out, _ := invoke(t, append(c, "--width", strconv.Itoa(columns))...)

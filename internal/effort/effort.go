@@ -1,9 +1,58 @@
-// Package effort says how much a test with random cases does. Only tests import it.
+// Package effort says how much the tests do, and finds the programs that take part in them. Only tests import it.
 //
-//	go test ./...                  one of sixteen cases, to end within a minute
-//	go test -tags long ./...       a third, and the tests that measure whole processes; .ci/run does this
-//	go test -tags long,full ./...  all: after a change to the world, the laws or the search, and before a release
+//	go test ./...                  one random case of 32, to end within a minute
+//	go test -tags long ./...       one of 8, and the slow tests: huge inputs, whole processes, browsers, Spin; .ci/run does this
+//	go test -tags long,full ./...  all cases: after a change to the world, the laws or the search; `.ci/run full` does this
 package effort
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// Full tells whether every case is wanted.
+const Full = share == 1
 
 // Of gives how many of n cases a test takes, or how many of n finds it has to make. It is at least 1.
 func Of(n int) int { return max(1, n/share) }
+
+// Slow skips a test unless the slow ones are wanted. The reason says what takes the time.
+func Slow(t *testing.T, reason string) {
+	t.Helper()
+	if !Long {
+		t.Skipf("NOT RUN without -tags long: %s", reason)
+	}
+}
+
+// Program gives the path of the first of these programs that is installed. Without any, the test is skipped. It fails instead where
+// DLOCK_TOOLS is "required", as in .ci/run.
+func Program(t *testing.T, names ...string) string {
+	t.Helper()
+	for _, name := range names {
+		if path, err := exec.LookPath(name); err == nil {
+			return path
+		}
+	}
+	missing(t, strings.Join(names, " or ")+" is not on the PATH")
+	return ""
+}
+
+// Node is Program for Node.js with the packages that the package.json of a folder lists.
+func Node(t *testing.T, dir string) string {
+	t.Helper()
+	if _, err := os.Stat(filepath.Join(dir, "node_modules")); err != nil {
+		missing(t, "`npm ci` was not run in "+dir)
+	}
+	return Program(t, "node")
+}
+
+func missing(t *testing.T, what string) {
+	t.Helper()
+	if os.Getenv("DLOCK_TOOLS") == "required" {
+		t.Fatal(what)
+	}
+	t.Skipf("NOT RUN: %s; .ci/install installs it", what)
+}

@@ -5,4 +5,4 @@ package effort
 // Long tells whether the tests that take long are wanted.
 const Long = false
 
-const share = 16
+const share = 32

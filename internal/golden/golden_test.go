@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"dlock/internal/effort"
 )
 
 func words() Language {
@@ -274,6 +276,7 @@ func TestVisible(t *testing.T) {
 }
 
 func TestHugeTranscriptsTakeNoSquareTime(t *testing.T) {
+	effort.Slow(t, "its transcripts are huge")
 	var a, b strings.Builder
 	for i := range 50_000 {
 		fmt.Fprintf(&a, "%6d  A  read  value %d\n", i, i%7)

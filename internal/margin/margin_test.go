@@ -345,6 +345,7 @@ func BenchmarkPause(b *testing.B) {
 // A long file is slow to move: its lines count, so that the limit stays one of seconds, and progress is told for every
 // number, not for every distance.
 func TestLongFilesCountAsWork(t *testing.T) {
+	effort.Slow(t, "its file has 6,000 lines")
 	var text strings.Builder
 	for i := range 3_000 {
 		fmt.Fprintf(&text, "let a%d = %d\nat a%d A read\n", i, i, i)

@@ -117,7 +117,7 @@ func pasted(text string, f *File) string {
 func TestProposalsAreTrue(t *testing.T) {
 	t.Parallel()
 	proposed := 0
-	for seed := range uint64(effort.Of(60)) {
+	for seed := range uint64(max(3, effort.Of(60))) {
 		text := randtext.Write(randprog.New(seed, randprog.Mixed(seed)), seed%2 == 0)
 		switch seed % 4 {
 		case 1:

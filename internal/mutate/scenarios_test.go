@@ -25,8 +25,8 @@ func TestClaimsOfTheExamples(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		if seen++; seen%3 >= effort.Of(3) {
-			return nil // a third of them takes a quarter of a minute; -tags long,full looks at all
+		if seen++; seen%8 >= effort.Of(8) {
+			return nil // all of them take a minute
 		}
 		f, ds, err := Of(context.Background(), name, text, Options{Jobs: runtime.GOMAXPROCS(0)})
 		if err != nil || ds.HasErrors() {

@@ -51,7 +51,7 @@ func family(seed uint64) *engine.Program {
 	return p
 }
 
-// TestSpinConfirmsRandomFamilies compares the verdicts on random families. Compiling a model takes a second, so they are few,
+// TestSpinConfirmsRandomFamilies compares the verdicts on random families. Each model has to be compiled, so they are few,
 // and chosen: the search says beforehand which of them show something that those before did not.
 func TestSpinConfirmsRandomFamilies(t *testing.T) {
 	need(t)

@@ -16,18 +16,21 @@ import (
 	"dlock/internal/search"
 )
 
-// need skips a test by Spin unless all tests are wanted: compiling its models takes most of a minute. Where Spin cannot be run it
-// says so.
+// need skips a test unless Spin is wanted and installed.
 func need(t *testing.T) {
 	t.Helper()
-	if !effort.Long {
-		t.Skip("NOT RUN: Spin checks the models only with -tags long")
+	effort.Slow(t, "Spin makes a C program of every model")
+	effort.Program(t, "spin")
+	effort.Program(t, "gcc") // Spin's preprocessor
+}
+
+// compiler gives gcc, which the head of a model names, or tcc, which takes a small part of its time.
+func compiler(t *testing.T) string {
+	t.Helper()
+	if effort.Full {
+		return "gcc"
 	}
-	for _, tool := range []string{"spin", "gcc"} {
-		if _, err := exec.LookPath(tool); err != nil {
-			t.Skipf("NOT RUN: %s is not installed, so no model is checked by Spin here (on Debian: apt-get install spin gcc); .ci/run installs it", tool)
-		}
-	}
+	return effort.Program(t, "tcc", "gcc")
 }
 
 // single is a family of one program.
@@ -68,7 +71,7 @@ func spin(t *testing.T, f Family, defines ...string) map[audit.Law]bool {
 		}
 	}
 	command("spin", append(defines, "-a", "model.pml")...)
-	command("gcc", options...)
+	command(compiler(t), options...)
 	broken := map[audit.Law]bool{}
 	for _, law := range Laws() {
 		out := command("./pan", depth, "-w18", "-N", Claim(law))

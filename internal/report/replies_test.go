@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"dlock/internal/effort"
 	"dlock/internal/report/reporttest"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
@@ -71,6 +72,7 @@ func TestSlowPollsAreOneLine(t *testing.T) {
 
 // A run that was stopped tells nothing of what lies beyond its stop.
 func TestNothingIsToldBeyondAStop(t *testing.T) {
+	effort.Slow(t, "it runs to the limit of values")
 	file := reporttest.Studied(t, `
 servers 1
 at 0 A acquire ttl 700000

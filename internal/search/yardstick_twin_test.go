@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"dlock/engine"
+	"dlock/internal/effort"
 )
 
 // tally is how many schedules there are, and in how many a stale write is accepted.
@@ -169,6 +170,9 @@ func TestYardstickAgreesWithATwin(t *testing.T) {
 		clients int
 		bound   int32
 	}{{2, 0}, {2, 7}, {2, 30}, {2, 45}, {3, 0}, {3, 9}, {3, 30}, {3, 200}, {4, 0}, {4, 3}, {4, 30}} {
+		if !effort.Long && tc.clients*int(tc.bound) > 100 {
+			continue // the two largest take most of the time
+		}
 		var y handmade
 		want := y.total(tc.clients, tc.bound)
 		r := run(t, yardstick(tc.clients, tc.bound, tc.bound, engine.FencingOff))

@@ -269,7 +269,7 @@ func checkMinimal(t *testing.T, text string, o Options) *Result {
 func TestRandomSchedulesBecomeMinimal(t *testing.T) {
 	t.Parallel()
 	done := map[audit.Law]int{}
-	for seed := range uint64(effort.Of(120)) {
+	for seed := range uint64(effort.Of(320)) {
 		text := randtext.Write(randprog.New(seed, randprog.Mixed(seed)), seed%2 == 0)
 		run, ok := lawsOf(text)
 		if !ok {
@@ -303,6 +303,8 @@ func TestScenariosBecomeMinimal(t *testing.T) {
 	if err != nil || len(files) == 0 {
 		t.Fatal("no scenarios", err)
 	}
+	ended, end := context.WithCancel(t.Context()) // to learn whether a law is broken, without shrinking
+	end()
 	for _, name := range append(files[:effort.Of(len(files))], filepath.Join("..", "..", "scenarios", "pause.dlk")) {
 		text, err := os.ReadFile(name)
 		if err != nil {
@@ -311,7 +313,7 @@ func TestScenariosBecomeMinimal(t *testing.T) {
 		shrunk := 0
 		for _, l := range []audit.Law{audit.Overlap, audit.StaleWrite, audit.LostUpdate, audit.Orphan} {
 			o := Options{Keep: []audit.Law{l}}
-			_, err := Shrink(context.Background(), name, text, o)
+			_, err := Shrink(ended, name, text, o)
 			var unbroken *UnbrokenError
 			if errors.As(err, &unbroken) {
 				continue

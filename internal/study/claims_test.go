@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"dlock/dsl/compile"
+	"dlock/internal/effort"
 )
 
 // Each claim of these scripts carries its verdict in a comment: "ok", "got: what was there instead" or "vacuous: why".
@@ -291,6 +292,7 @@ func TestOverridesUncheckClaims(t *testing.T) {
 
 // TestLimit checks that a run which stops at a limit proves nothing.
 func TestLimit(t *testing.T) {
+	effort.Slow(t, "it runs to the limit of requests")
 	const src = `
 servers 1000
 horizon 100000

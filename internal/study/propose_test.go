@@ -189,6 +189,7 @@ func TestNothingIsProposed(t *testing.T) {
 // TestProposalsAreBounded counts the looks at cells that the longest searches take: those that find nothing, in a border with
 // noise, and in one that is spoilt by its last cells alone.
 func TestProposalsAreBounded(t *testing.T) {
+	effort.Slow(t, "it runs to the limit of proposals")
 	lets := "let l1 = 1\nlet l2 = 5\nlet l3 = 9\nlet l4 = 14\nlet l5 = 20\n"
 	for axes, most := range map[string]int{
 		"x in 0..24 by y in 0..9":              1_000_000,

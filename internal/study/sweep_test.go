@@ -12,6 +12,7 @@ import (
 	"dlock/audit"
 	"dlock/dsl/compile"
 	"dlock/engine"
+	"dlock/internal/effort"
 )
 
 func TestSweepClaims(t *testing.T) {
@@ -213,6 +214,7 @@ func TestCancel(t *testing.T) {
 
 // TestCellsAllocateNothing checks that memory does not grow with the cells: ten times as many allocate no more.
 func TestCellsAllocateNothing(t *testing.T) {
+	effort.Slow(t, "it sweeps 33,000 cells twice")
 	allocations := func(last int) float64 {
 		st := studied(t, fmt.Sprintf("%ssweep \"s\" over arrival in 11..12 by stall in 1..%d by lease in 5..14 {\n  expect final \"A\" iff stall > lease\n  expect no overlap\n}\n", pauseSweep, last))
 		return testing.AllocsPerRun(1, func() {

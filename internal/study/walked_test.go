@@ -1,9 +1,14 @@
 package study
 
-import "testing"
+import (
+	"testing"
+
+	"dlock/internal/effort"
+)
 
 // A family with a word that no snapshot knows is walked, and says the same with --brute.
 func TestFamiliesThatAreWalked(t *testing.T) {
+	effort.Slow(t, "it walks every member of twelve families twice")
 	for name, lines := range map[string]string{
 		"a client restarts":   "maybe at any 1..4 A crash\nmaybe at any 2..6 A restart\n",
 		"a block for taken":   "at any 5..9 A release when taken {\n+0 write \"taken\"\n}\n",

@@ -5,13 +5,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+
+	"dlock/internal/effort"
 )
 
 // Two questions that come at once each get their own answer.
 func TestAWorkerAnswersInTurn(t *testing.T) {
-	if _, err := exec.LookPath("node"); err != nil {
-		t.Skip("node is not on the PATH")
-	}
+	effort.Program(t, "node")
 	module := filepath.Join(t.TempDir(), "engine.mjs")
 	if err := os.WriteFile(module, []byte(played("engine.js")+"\nexport {Worked};\n"), 0o600); err != nil {
 		t.Fatal(err)

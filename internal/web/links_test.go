@@ -6,14 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"dlock/internal/effort"
 	"dlock/internal/link"
 )
 
 // A page and dlock read each other's links.
 func TestLinksAreAlike(t *testing.T) {
-	if _, err := exec.LookPath("node"); err != nil {
-		t.Skip("node is not on the PATH")
-	}
+	effort.Program(t, "node")
 	texts := []string{"", "at 0 A read\n", "\ufeff# Ärger\r\n\"日本\" 🔒", strings.Repeat("at 0 A acquire ttl 10\n", 2000), First().Text}
 	var links []string
 	for i, text := range texts {

@@ -5,13 +5,13 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"dlock/internal/effort"
 )
 
 // The modules of a page are joined into one script. It has to be one still when a module gets a new name.
 func TestScriptsAreWhole(t *testing.T) {
-	if _, err := exec.LookPath("node"); err != nil {
-		t.Skip("node is not on the PATH")
-	}
+	effort.Program(t, "node")
 	var play, report strings.Builder
 	if err := (&Playground{Worker: "class Go {}"}).Write(&play); err != nil {
 		t.Fatal(err)

@@ -13,6 +13,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
+	"dlock/internal/effort"
 	"dlock/internal/report"
 	"dlock/internal/study"
 )
@@ -115,10 +116,7 @@ func TestJUnitCounts(t *testing.T) {
 }
 
 func TestJUnitIsValid(t *testing.T) {
-	lint, err := exec.LookPath("xmllint")
-	if err != nil {
-		t.Skip("xmllint is not installed; .ci/run installs it")
-	}
+	lint := effort.Program(t, "xmllint")
 	var b bytes.Buffer
 	if err := JUnit(&b, sample(t)); err != nil {
 		t.Fatal(err)

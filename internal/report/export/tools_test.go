@@ -15,22 +15,8 @@ import (
 	"dlock/internal/study"
 )
 
-// need skips a test by another tool unless all tests are wanted, since the tools take seconds to start. Where one is missing it says so.
-func need(t *testing.T, install, tool string, ready ...string) {
-	t.Helper()
-	if !effort.Long {
-		t.Skipf("NOT RUN: %s reads the exports only with -tags long", tool)
-	}
-	_, err := exec.LookPath(tool)
-	for _, file := range ready {
-		if err == nil {
-			_, err = os.Stat(file)
-		}
-	}
-	if err != nil {
-		t.Skipf("NOT RUN: %v; %s installs it, and so does .ci/run", err, install)
-	}
-}
+// sparse is of how many runs the slow tools read one.
+var sparse = 80 / effort.Of(8)
 
 // exported writes runs of the examples to files: the first one, and then one of so many.
 func exported(t *testing.T, every int, ext string, write func(io.Writer, string, *study.Run) error) []string {
@@ -58,7 +44,8 @@ func output(t *testing.T, name string, args ...string) (string, error) {
 }
 
 func TestMermaidReadsItsDiagrams(t *testing.T) {
-	need(t, "`npm ci` in internal/report/export/tools", "node", "tools/node_modules/mermaid")
+	effort.Slow(t, "Mermaid takes seconds to start")
+	effort.Node(t, "tools")
 	files := exported(t, 1, ".mmd", Mermaid)
 	if out, err := output(t, "node", append([]string{"tools/mermaid.js"}, files...)...); err != nil {
 		t.Errorf("%v\n%s", err, out)
@@ -72,8 +59,9 @@ func TestMermaidReadsItsDiagrams(t *testing.T) {
 }
 
 func TestPlantUMLReadsItsDiagrams(t *testing.T) {
-	need(t, "`apt-get install plantuml`", "plantuml")
-	files := exported(t, 10, ".puml", PlantUML)
+	effort.Slow(t, "PlantUML takes seconds to start")
+	effort.Program(t, "plantuml")
+	files := exported(t, sparse, ".puml", PlantUML)
 	if out, err := output(t, "plantuml", append([]string{"-failfast2", "-checkonly"}, files...)...); err != nil {
 		t.Errorf("%v\n%s", err, out)
 	}
@@ -87,11 +75,12 @@ func TestPlantUMLReadsItsDiagrams(t *testing.T) {
 
 // asciinema plays on a terminal only, which script provides.
 func TestAsciinemaPlaysItsRecordings(t *testing.T) {
-	need(t, "`apt-get install asciinema`", "asciinema")
-	need(t, "`apt-get install bsdutils`", "script")
-	for i, file := range exported(t, 10, ".cast", Asciicast) {
+	effort.Slow(t, "asciinema starts once for each recording")
+	effort.Program(t, "asciinema")
+	effort.Program(t, "script")
+	for i, file := range exported(t, sparse, ".cast", Asciicast) {
 		out, err := output(t, "script", "-qec", "asciinema cat '"+file+"'", os.DevNull)
-		r := allRuns(t)[10*i]
+		r := allRuns(t)[sparse*i]
 		var p page.Page
 		run.Events(&p, run.Tell(r.Run))
 		shown := text(&p, page.Terminal{Width: castWidth, Palette: page.NewPalette(true)})

@@ -29,6 +29,7 @@ func margins(t *testing.T, text string) *margin.File {
 
 // Every line about a margin is a sentence without holes, whatever flips, and fits the width; the JSON says the same.
 func TestMarginsAreWorded(t *testing.T) {
+	effort.Slow(t, "it moves every number of random schedules 400 times")
 	t.Parallel()
 	for i := range uint64(effort.Of(10)) {
 		seed := (i + 5) % 10 // the first one is quick

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"dlock/internal/effort"
 	"dlock/internal/report/reporttest"
 	"dlock/internal/report/words"
 )
@@ -235,6 +236,7 @@ func TestRowsSplitWhereRepetitionsStop(t *testing.T) {
 
 // What a limit hides is not told as lost, and the verdict says how the run can come to its end.
 func TestARunThatALimitStopsInventsNoEnd(t *testing.T) {
+	effort.Slow(t, "it runs to a limit")
 	got := reporttest.Narrowed(runText(t, reporttest.Studied(t, `
 servers 1000
 at 0         A acquire ttl none

@@ -306,7 +306,7 @@ at 1 A append "a" if checked
 // many random runs.
 func TestVerdictsAreTrue(t *testing.T) {
 	seen := map[string]int{}
-	for seed := range uint64(effort.Of(12_000)) {
+	for seed := range uint64(max(750, effort.Of(12_000))) {
 		f := randprog.Mixed(seed)
 		if seed%2 == 0 {
 			f = randprog.Messages

@@ -353,7 +353,7 @@ func TestEventsThatDoNotHappen(t *testing.T) {
 // that each link is in.
 func TestEachLockHasItsName(t *testing.T) {
 	named := 0
-	for seed := range uint64(effort.Of(60)) {
+	for seed := range uint64(max(3, effort.Of(60))) {
 		rec := engine.Run(randprog.New(seed, randprog.All|randprog.Walked|randprog.Locks))
 		run := &study.Run{Record: rec, Audit: audit.Judge(rec)}
 		answers, err := why.Explain(t.Context(), run, nil, why.Anywhen)

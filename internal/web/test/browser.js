@@ -1,42 +1,27 @@
 // Starts the browsers that are installed; it downloads none.
-import {accessSync, constants, mkdirSync} from 'node:fs';
-import {delimiter, join} from 'node:path';
+import {mkdirSync} from 'node:fs';
+import {join} from 'node:path';
 import {pathToFileURL} from 'node:url';
 import puppeteer from 'puppeteer-core';
 
 const pages = process.env.DLOCK_PAGES ?? '';
 const shots = process.env.DLOCK_SHOTS;
-if (!shots) throw new Error('DLOCK_SHOTS names the folder of the screenshots: start the tests with `go test ./internal/web ./internal/serve`');
+if (!shots) throw new Error('DLOCK_SHOTS names the folder of the screenshots: start the tests with `go test -tags long ./internal/web ./internal/serve`');
 mkdirSync(shots, {recursive: true});
 
 /** The address of a page that the Go test has written; `name` may go on with a question mark or a number sign. */
 export const pageAt = (name) => pathToFileURL(pages).href + '/' + name;
 export const shotAt = (name) => join(shots, name + '.png');
 
-function installed(names) {
-  for (const dir of (process.env.PATH ?? '').split(delimiter)) {
-    for (const name of names) {
-      const path = join(dir, name);
-      try {
-        accessSync(path, constants.X_OK);
-        return path;
-      } catch {
-        // the next one
-      }
-    }
-  }
-  throw new Error(`none of ${names.join(', ')} is on the PATH`);
-}
-
 const timeout = 120_000; // of a start on a busy machine
 
 export const chromium = () => puppeteer.launch({
   timeout,
-  executablePath: process.env.DLOCK_CHROMIUM || installed(['chromium', 'chromium-browser', 'google-chrome']),
+  executablePath: process.env.DLOCK_CHROMIUM,
   args: ['--disable-quic', '--disable-gpu', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])], // root has no sandbox
 });
 
-export const firefox = () => puppeteer.launch({browser: 'firefox', timeout, executablePath: process.env.DLOCK_FIREFOX || installed(['firefox-esr', 'firefox'])});
+export const firefox = () => puppeteer.launch({browser: 'firefox', timeout, executablePath: process.env.DLOCK_FIREFOX});
 
 /**
  * Opens a page and notes what must not happen: faults, requests to anything but the page itself.

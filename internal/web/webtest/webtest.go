@@ -2,57 +2,42 @@
 package webtest
 
 import (
+	"cmp"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"slices"
-	"strings"
 	"testing"
 
 	"dlock/internal/effort"
 )
 
-// Wanted skips a test with browsers unless they are asked for.
+// web is the folder of the pages, seen from a package that lies two folders below the root, as all with such tests do.
+const web = "../../internal/web"
+
+// Wanted skips a test with browsers unless slow tests are wanted and Node.js can drive them.
 func Wanted(t *testing.T) {
 	t.Helper()
-	if os.Getenv("DLOCK_BROWSERS") == "" && !effort.Long {
-		t.Skip("browsers take half a minute: they take part with -tags long, or with DLOCK_BROWSERS=1")
-	}
+	effort.Slow(t, "browsers take half a minute")
+	effort.Node(t, web)
 }
 
-// Run runs the tests of a folder below internal/web, with settings for them, as in NAME=VALUE. Without Node.js, the packages of
-// package-lock.json or a browser the test is skipped, and with DLOCK_BROWSERS=required it fails.
+// Run runs the tests of a folder below internal/web, with settings for them, as in NAME=VALUE. The variables DLOCK_CHROMIUM and
+// DLOCK_FIREFOX can name the browsers, and DLOCK_SHOTS the folder of the screenshots.
 func Run(t *testing.T, scripts string, settings ...string) {
 	t.Helper()
-	missing := t.Skipf
-	if os.Getenv("DLOCK_BROWSERS") == "required" {
-		missing = t.Fatalf
-	}
-	_, here, _, _ := runtime.Caller(0)
-	web := filepath.Join(filepath.Dir(here), "..")
-	if !installed("node") {
-		missing("node is not on the PATH")
-	}
-	if _, err := os.Stat(filepath.Join(web, "node_modules")); err != nil {
-		missing("the packages are missing: run `npm ci` in internal/web")
-	}
-	for setting, names := range map[string][]string{"DLOCK_CHROMIUM": {"chromium", "chromium-browser", "google-chrome"}, "DLOCK_FIREFOX": {"firefox-esr", "firefox"}} {
-		if os.Getenv(setting) == "" && !slices.ContainsFunc(names, installed) {
-			missing("none of %s is on the PATH; %s can name one", strings.Join(names, ", "), setting)
-		}
-	}
-	shots := os.Getenv("DLOCK_SHOTS")
-	if shots == "" {
-		shots = filepath.Join(os.TempDir(), "dlock-shots")
-	}
+	shots := cmp.Or(os.Getenv("DLOCK_SHOTS"), filepath.Join(os.TempDir(), "dlock-shots"))
 	tests, err := filepath.Glob(filepath.Join(web, scripts, "*.test.js"))
 	if err != nil || len(tests) == 0 {
 		t.Fatal("there are no tests", err)
 	}
 	node := exec.CommandContext(t.Context(), "node", append([]string{"--test", "--test-reporter=spec"}, tests...)...)
 	node.Dir = web
-	node.Env = append(append(os.Environ(), "DLOCK_SHOTS="+shots), settings...)
+	node.Env = slices.Concat(os.Environ(), settings, []string{
+		"DLOCK_SHOTS=" + shots,
+		browser(t, "DLOCK_CHROMIUM", "chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"),
+		browser(t, "DLOCK_FIREFOX", "firefox-esr", "firefox"),
+	})
 	out, err := node.CombinedOutput()
 	t.Logf("%s\nscreenshots are in %s", out, shots)
 	if err != nil {
@@ -60,7 +45,11 @@ func Run(t *testing.T, scripts string, settings ...string) {
 	}
 }
 
-func installed(name string) bool {
-	_, err := exec.LookPath(name)
-	return err == nil
+// browser gives the setting that names a browser: the one that the variable names already, or the first that is installed.
+func browser(t *testing.T, variable string, names ...string) string {
+	t.Helper()
+	if named := os.Getenv(variable); named != "" {
+		names = []string{named}
+	}
+	return variable + "=" + effort.Program(t, names...)
 }

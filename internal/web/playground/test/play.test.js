@@ -36,6 +36,9 @@ const on = (rest, options, act) => async () => {
   await context.close();
 };
 
+// What the page does by itself is the same whoever answers, so it is tried only where dlock serves the page.
+const pageTest = process.env.DLOCK_KIND === 'served' ? test : () => {};
+
 test('a fault is marked while somebody types, and gone when it is mended', on('', {}, async (page) => {
   await to(page, 13);
   await page.keyboard.type('\nat 1 A raed');
@@ -48,7 +51,7 @@ test('a fault is marked while somebody types, and gone when it is mended', on(''
   assert.match(await textIn(page), /at 1 A read\s*→ ""/);
 }));
 
-test('words are offered', on('', {}, async (page) => {
+pageTest('words are offered', on('', {}, async (page) => {
   await to(page, 13);
   await page.keyboard.type('\nat 1 A ren');
   await shows(page, '.cm-tooltip-autocomplete', /renewmove the end/);
@@ -65,7 +68,7 @@ test('the text is tidied', on('', {}, async (page) => {
   await page.waitForFunction(() => /read {2}# looks/.test(/** @type {any} */ (document.querySelector('.cm-content')).innerText));
 }));
 
-test('a link holds the text and a tick', on('', {}, async (page, context) => {
+pageTest('a link holds the text and a tick', on('', {}, async (page, context) => {
   await to(page, 9);
   await press(page, 'Backspace');
   await page.keyboard.type('5');
@@ -88,11 +91,11 @@ test('a link holds the text and a tick', on('', {}, async (page, context) => {
   await again.waitForFunction(() => /let stall {3}= 15/.test(/** @type {any} */ (document.querySelector('.cm-content')).innerText));
 }));
 
-test('a damaged link is not read', on('#1.dZPPcpsw', {}, async (page) => {
+pageTest('a damaged link is not read', on('#1.dZPPcpsw', {}, async (page) => {
   assert.match(await textOf(page, '#notice'), /not whole/);
 }));
 
-test('a slider moves a number', on('', {}, async (page) => {
+pageTest('a slider moves a number', on('', {}, async (page) => {
   await page.click('#numbers');
   const slider = await page.waitForSelector('#sliders label:nth-child(3) input');
   await slider.focus();
@@ -146,7 +149,7 @@ if (file) {
   });
 }
 
-test('in a frame, and with questions', async () => {
+pageTest('in a frame, and with questions', async () => {
   await on('?embed', {width: 700, height: 500}, async (page) => {
     assert.equal(await textOf(page, '.cm-content, .top button'), undefined);
     await page.screenshot({path: shot('embed')});
@@ -174,7 +177,7 @@ test('nobody has to wait', on('', {}, async (page, _, busy) => {
   assert.ok(key < 0.05, `a key takes ${key} s`);
 }));
 
-test('everybody can use it', on('', {}, async (page) => {
+pageTest('everybody can use it', on('', {}, async (page) => {
   await page.evaluate(axe);
   await page.click('#numbers');
   for (const [width, height] of [[360, 740], [1400, 900]]) {

@@ -2,4 +2,4 @@
 
 package effort
 
-const share = 3
+const share = 8
