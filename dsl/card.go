@@ -26,7 +26,7 @@ var cardForms = sync.OnceValue(func() map[string]string {
 		"scenario": `scenario "TITLE"`, "let": "let NAME = FORMULA", "at": "at T ACTOR VERB …", "every": "every K from T to T ACTOR VERB …",
 		"maybe": "maybe [NAME] at …", "any": "any 0..9 [step K] | 3, 7 | s1..s5", "when": "} when OUTCOME {", "steps": "steps NAME(a, b) {",
 		"use": `use NAME(1, "A")`, "run": `run "NAME" {`, "sweep": `sweep "NAME" over NAME in 1..9 {`, "explore": `explore "NAME" {`,
-		"where": "where CONDITION", "ties": "ties any", "lock": "lock NAME [{ SETTING … }]", "resource": "resource NAME guarded by LOCK",
+		"ask": `ask at T A "QUESTION"`, "where": "where CONDITION", "ties": "ties any", "lock": "lock NAME [{ SETTING … }]", "resource": "resource NAME guarded by LOCK",
 		"cut": "cut A [from s1..s3]", "heal": "heal A [from s1..s3]",
 
 		partText: `"A"`, partJump: "+N | -N", partLose: "empty | wiped", "ttl": "ttl N | none", "on": "on s1..s3",
@@ -46,7 +46,7 @@ var cardMeanings = sync.OnceValue(func() map[string]string {
 	return map[string]string{
 		"quorum": "how many votes make this grant", "wait": "stand in the lock's queue", "watchdog": "renew in the background",
 		"keepalive": "keep the session in the background", partStop: "let it stand still, or stall",
-		partLose: "what a server has lost: its lease; its token counter too", partFrozen: "the server's clock stands until it is up again",
+		partLose: "what a server has lost: its lease; its token counter too", partFrozen: "the server's clock stands until it is up",
 		"always": "in an explore block: in every member; in some; in none", "resource": "one more resource that a lock protects",
 		"holds": "a client's leases live on a quorum; nobody's do", "believes": "a client believes that it holds the lock; nobody does",
 		"lock": "a lock with a name, and a resource of that name", "cut": "lose what a client and servers send each other",

@@ -36,6 +36,7 @@ var grammar struct {
 	after    production[afterLine]
 	close    production[closeLine]
 	expect   production[expectLine]
+	ask      production[askLine]
 	let      production[letLine]
 	setting  production[settingLine]
 	run      production[runLine]
@@ -65,6 +66,8 @@ func parseLine(lex *lexer.PeekingLexer) (*line, error) {
 		l.Close, err = grammar.close.parse(lex)
 	case "expect":
 		l.Expect, err = grammar.expect.parse(lex)
+	case "ask":
+		l.Ask, err = grammar.ask.parse(lex)
 	case "let":
 		l.Let, err = grammar.let.parse(lex)
 	case "run":

@@ -39,6 +39,8 @@ func (c *checker) line(r *row) {
 			c.stepLine(t.Step)
 		case t.Expect != nil:
 			c.expectLine(t.Expect)
+		case t.Ask != nil:
+			c.askLine(t.Ask)
 		case t.Let != nil:
 			c.letLine(t.Let)
 		case t.Setting != nil:

@@ -27,6 +27,7 @@ type Body struct {
 	Lets     []*Let
 	Steps    []*Step
 	Expects  []*Expect
+	Asks     []*Ask
 }
 
 // BlockKind tells run, sweep and explore apart.

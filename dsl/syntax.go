@@ -54,6 +54,8 @@ func (f *file) unexpected(r *row, pos lexer.Position, message string) {
 			hint = "a line of an outcome block is there whenever its step is; write `maybe` before the step"
 		}
 		f.syntaxFault(r, CodeSyntax, at, "expected `at` or `every` after "+quote(before.Value)+", found "+found, "", hint)
+	case r.tokens[0].Value == "ask":
+		f.syntaxFault(r, CodeSyntax, at, "a question has a tick, a client and a text; found "+found, "", askHint)
 	case i == 1 && isSetting(before.Value):
 		hint := "it takes " + values(SettingWords(before.Value))
 		if p.t.Value == "=" {

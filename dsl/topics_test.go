@@ -23,7 +23,7 @@ func TestTopicsAreWhole(t *testing.T) {
 	names := TopicNames()
 	for i, n := range names {
 		idea := slices.ContainsFunc(ideaTopics, func(x topic) bool { return x.name == n })
-		if !isLanguageWord(n) && n != "iff" && n != "vacuous" && !idea {
+		if !isLanguageWord(n) && n != "iff" && n != "ask" && n != "vacuous" && !idea {
 			t.Errorf("%q is no word of the language", n)
 		}
 		if slices.Contains(names[:i], n) {

@@ -122,6 +122,8 @@ var lineTopics = []topic{
 		example: "at 0 W1..W3 acquire ttl 5 retry every 1 {\n  +0  read\n  +1  append me\n  +1  release\n}\n\nexpect final \"W1W2W3\"\n", see: "steps use append"},
 	{name: "run", what: "a run of its own, with settings, lets, steps and claims",
 		text: "It has the lines of the top level too.", example: "at 0 A acquire ttl 5\nat 5 A write \"A\"\n\nrun \"unguarded\" {\n  expect unlocked-write 1\n}\n\nrun \"short\" {\n  at 4 A release\n  expect at 4 A released\n}\n", see: "sweep explore"},
+	{name: "ask", what: "a question that a page puts in predict mode",
+		text: "The page stops before the client hears an answer at that tick, and offers the outcomes that the verb can have. The run says which one is right.", example: "at 0 A acquire ttl 5\nat 3 B acquire ttl 5\n\nask at 3 B \"Does B get the lock?\"\n\nexpect at 3 B denied\n", see: "expect run"},
 	{name: "sweep", what: "a run for every combination of some values",
 		text: "It sweeps lets and settings, over values, ranges and words. Each combination is a cell.", example: "let stall = 3\n\nat 0      A acquire ttl 5\nat stall  A write \"A\"\n\nsweep \"stalls\" over stall in 0..9 by fencing in off, on {\n  expect unlocked-write iff stall >= 5\n}\n", see: "iff explore"},
 	{name: "explore", what: "all members of a family",

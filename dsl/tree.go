@@ -14,6 +14,7 @@ type (
 		After    *afterLine
 		Close    *closeLine
 		Expect   *expectLine
+		Ask      *askLine
 		Let      *letLine
 		Setting  *settingLine
 		Run      *runLine
@@ -191,6 +192,12 @@ type (
 	brace struct {
 		Pos  lexer.Position
 		Text string `parser:"@'{'"`
+	}
+
+	askLine struct {
+		T    *expr   `parser:"'ask' 'at' @@"` // ask at T CLIENT "…"
+		Who  *word   `parser:"@@"`
+		Text *quoted `parser:"@@"`
 	}
 
 	expectLine struct {

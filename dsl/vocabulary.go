@@ -1,6 +1,7 @@
 package dsl
 
 import (
+	"slices"
 	"strings"
 )
 
@@ -36,7 +37,7 @@ func Vocabulary() []WordGroup {
 		}
 		group := WordGroup{Name: g.name}
 		for i := range g.list {
-			if w := g.list[i].name; isLanguageWord(w) || strings.Contains(w, " ") {
+			if w := g.list[i].name; isLanguageWord(w) || slices.Contains(statementWords(), w) || strings.Contains(w, " ") {
 				add(&group, w, g.list[i].what)
 			}
 		}

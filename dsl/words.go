@@ -54,7 +54,7 @@ func isMeasure(w string) bool {
 
 // statementWords can start a line, apart from the settings.
 func statementWords() []string {
-	return []string{"scenario", "let", "at", "every", "maybe", "steps", "use", "run", "sweep", "explore", "expect", "where", "ties", "lock", "resource"}
+	return []string{"scenario", "let", "at", "every", "maybe", "steps", "use", "run", "sweep", "explore", "expect", "ask", "where", "ties", "lock", "resource"}
 }
 
 // suffixWords can stand after a verb.
@@ -64,6 +64,9 @@ func suffixWords() []string {
 
 // isLanguageWord tells whether w is a word of the language, which no client may be called.
 func isLanguageWord(w string) bool {
+	if w == "ask" { // it only starts a line, and is a natural name for steps that ask for the lock
+		return false
+	}
 	if isKeyword(w) {
 		return true
 	}

@@ -110,6 +110,7 @@ type Binder struct {
 	bad      []bool // steps with a number that is wrong: no further complaints about them
 	gone     []bool // steps of lines that are not there
 	claims   []ClaimValues
+	asks     []engine.Tick
 	cell     []int64 // of a family: the holes' values
 	choice   []int64
 	late     []engine.Hole
@@ -179,6 +180,7 @@ func (b *Binder) bind(cell []int64) (*engine.Program, bool) {
 		b.slots[setHorizon], b.good[setHorizon] = int64(b.last+HorizonSlack), true
 	}
 	b.fillClaims()
+	b.fillAsks()
 	b.checkQueues()
 	if b.faults.n > 0 || b.plan.faulty {
 		return nil, false
@@ -198,6 +200,9 @@ func (b *Binder) restart() {
 
 // Claim gives the numbers of the i-th claim in the cell, slice or member that was bound last.
 func (b *Binder) Claim(i int) ClaimValues { return b.claims[i] }
+
+// Ask gives the tick of the plan's i-th question in the run that was bound last.
+func (b *Binder) Ask(i int) engine.Tick { return b.asks[i] }
 
 // SetsHorizon tells whether a line or the command line sets the horizon, so that it does not follow from the schedule.
 func (b *Binder) SetsHorizon() bool { return b.sc.nodes[setHorizon].from != byDefault }
@@ -358,6 +363,14 @@ func (b *Binder) fillClaims() {
 			n, _ := b.eval(c.iff)
 			v.Iff = n != 0
 		}
+	}
+}
+
+func (b *Binder) fillAsks() {
+	b.asks = b.asks[:0]
+	for _, at := range b.plan.asks {
+		t, _ := b.eval(at) // a tick that no run has is a question without an answer, which a report names
+		b.asks = append(b.asks, engine.Tick(t))
 	}
 }
 

@@ -115,7 +115,9 @@ func sources(s *dsl.Script) []engine.Source {
 	return out
 }
 
-func lines(b *dsl.Body) int { return len(b.Settings) + len(b.Lets) + len(b.Expects) + steps(b.Steps) }
+func lines(b *dsl.Body) int {
+	return len(b.Settings) + len(b.Lets) + len(b.Expects) + len(b.Asks) + steps(b.Steps)
+}
 
 func steps(list []*dsl.Step) int {
 	n := len(list)
@@ -176,6 +178,9 @@ func (u *Unit) newPlan(b *dsl.Block, kind dsl.BlockKind, axes []Axis, f *faultLi
 	if !outside {
 		for _, body := range bodies {
 			p.Claims = append(p.Claims, body.Expects...)
+			if kind == dsl.RunBlock {
+				p.Asks = append(p.Asks, body.Asks...)
+			}
 		}
 	}
 	holes := p.reached(b, u.Script.Locks, roots)

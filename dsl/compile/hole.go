@@ -162,6 +162,9 @@ func (p *Plan) reached(b *dsl.Block, locks []*dsl.Lock, roots []*dsl.Step) []*ds
 		visit(c.Iff)
 		visit(c.In)
 	}
+	for _, a := range p.Asks {
+		visit(a.At)
+	}
 	if b != nil {
 		for _, e := range b.Where {
 			visit(e)

@@ -27,11 +27,14 @@ type Plan struct {
 	Subjects []int32
 	// Parts holds, for each claim, the resource that it is about, by index; engine.None where it is about all.
 	Parts []int32
+	// Asks holds the questions of a run: the top level's, then the block's.
+	Asks []*dsl.Ask
 
 	sc       *scope
 	proto    *Binder // whose constants are filled in; binders are forks of it
 	fields   []field // the numbers that differ between cells or members
 	claims   []claimCode
+	asks     []code // their ticks
 	own      []ownSetting
 	sharing  []sharing // locks that are shared
 	sessions bool      // a step is about one

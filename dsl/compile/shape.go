@@ -67,6 +67,9 @@ func (sh *shaper) layout(clients []string, roots []*dsl.Step) {
 		}
 		p.claims = append(p.claims, claimCode{at: sh.ev.add(c.At), n: sh.ev.add(c.N), iff: sh.ev.add(c.Iff), in: sh.members(c)})
 	}
+	for _, a := range p.Asks {
+		p.asks = append(p.asks, sh.ev.add(a.At))
+	}
 }
 
 // nameClients numbers the clients that act or are claimed about, in the file's order.

@@ -93,7 +93,12 @@ func (a *app) report(ctx context.Context, found []input, over []compile.Override
 		if err := report.HTML(&text, file, words.Options{Full: a.full}); err != nil {
 			return err
 		}
-		all = append(all, web.File{Show: show.Of(file, s.text), Transcript: text.String()})
+		steps := show.Of(file, s.text)
+		for _, q := range steps.Unasked() {
+			fmt.Fprintf(a.err, "%s:%d:%d: the page does not ask this: in no run does %s hear one of several answers at that tick; `dlock run` shows the ticks\n",
+				shown(s.name), q.Span.Start.Line, q.Span.Start.Col, q.Client)
+		}
+		all = append(all, web.File{Show: steps, Transcript: text.String()})
 	}
 	if len(all) == 0 {
 		return errors.New("there is nothing to report")

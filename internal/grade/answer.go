@@ -144,7 +144,7 @@ func (x *exam) missing(c *Claim, run, of *dsl.Block) string {
 // script is a run of the answer that claims what the key does.
 func (x *exam) script(run, of *dsl.Block, places []int) *dsl.Script {
 	s := *x.answer
-	s.Expects, s.Blocks = nil, nil
+	s.Expects, s.Asks, s.Blocks = nil, nil, nil
 	var block dsl.Block
 	if run != nil {
 		block = *run
@@ -158,7 +158,7 @@ func (x *exam) script(run, of *dsl.Block, places []int) *dsl.Script {
 		lets = append(lets, of.Lets)
 	}
 	block.Lets = slices.Concat(block.Lets, n.lets(lets...))
-	block.Expects = nil
+	block.Expects, block.Asks = nil, nil
 	for _, i := range places {
 		block.Expects = append(block.Expects, n.expect(x.Claims[i].Expect))
 	}

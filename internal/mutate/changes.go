@@ -72,7 +72,7 @@ func newFinder(text string) *finder { return &finder{text: text, block: -1} }
 func (f *finder) lines(list []*dsl.Statement) {
 	for _, s := range list {
 		switch s.Tokens[0].Text {
-		case "expect", "scenario", "where", "ties": // what is claimed and which members there are, but nothing that happens
+		case "expect", "ask", "scenario", "where", "ties": // what is claimed and which members there are, but nothing that happens
 			continue
 		case "run", "sweep", "explore", "steps":
 		default:

@@ -154,11 +154,11 @@ func Blocks(script *dsl.Script, name string) []*dsl.Block {
 // some overrides those that it has a place for.
 func Alone(script *dsl.Script, b *dsl.Block, over []compile.Override) (*dsl.Script, []compile.Override) {
 	alone := *script
-	alone.Expects, alone.Blocks = nil, nil
+	alone.Expects, alone.Asks, alone.Blocks = nil, nil, nil
 	bodies := []*dsl.Body{&alone.Body}
 	if b != nil {
 		run := *b
-		run.Kind, run.Expects, run.Ties, run.Where = dsl.RunBlock, nil, false, nil
+		run.Kind, run.Expects, run.Asks, run.Ties, run.Where = dsl.RunBlock, nil, nil, false, nil
 		alone.Blocks = []*dsl.Block{&run}
 		bodies = append(bodies, &run.Body)
 	}

@@ -226,7 +226,7 @@ func (d *doc) take(script *dsl.Script, run *dsl.Block, over []compile.Override) 
 				list = append(list, body...)
 			}
 			block++
-		case "expect":
+		case "expect", "ask":
 		default:
 			list = append(list, n)
 		}
@@ -243,7 +243,7 @@ func (d *doc) take(script *dsl.Script, run *dsl.Block, over []compile.Override) 
 // notSchedule tells what of a block is about its runs and not in them.
 func notSchedule(n *node) bool {
 	w := n.word(0)
-	return w == "expect" || w == "where" || w == "ties"
+	return w == "expect" || w == "ask" || w == "where" || w == "ties"
 }
 
 // name gives what a let or a setting is called, "" for another statement.

@@ -62,11 +62,18 @@ type Run struct {
 	// SetsHorizon tells whether the file or the command line sets the horizon.
 	SetsHorizon bool
 	// OwnOrder tells that the schedule leaves the order within a tick open, and only that of the file was played.
-	OwnOrder bool
-	Lets     []Value // every let, in file order
-	Record   *engine.Record
-	Audit    *audit.Report
-	Claims   []Claim
+	OwnOrder  bool
+	Lets      []Value // every let, in file order
+	Record    *engine.Record
+	Audit     *audit.Report
+	Claims    []Claim
+	Questions []Question
+}
+
+// Question is an ask of the file, with the tick that it has in one run.
+type Question struct {
+	*dsl.Ask
+	Tick engine.Tick
 }
 
 // Failed tells whether a claim of the run failed or is vacuous.

@@ -147,7 +147,7 @@ func fillIn(source string, p *compile.Plan, choice []int64, title, about, pins s
 			fmt.Fprintf(&b, "run %s {\n", compile.Quote(title))
 		case first == "run" || first == "sweep" || first == "explore", strings.HasPrefix(line, absent) && opens:
 			skip = depth
-		case first == "expect" || first == "where" || first == "ties" || strings.HasPrefix(line, absent):
+		case first == "expect" || first == "ask" || first == "where" || first == "ties" || strings.HasPrefix(line, absent):
 		case closes && !opens && depth == mine:
 			b.WriteString(pins + "}\n")
 			mine = -1

@@ -313,6 +313,9 @@ func run(p *compile.Plan, room bool) (*Run, error) {
 		}
 		r.Claims = append(r.Claims, out)
 	}
+	for i, a := range p.Asks {
+		r.Questions = append(r.Questions, Question{a, b.Ask(i)})
+	}
 	return r, nil
 }
 

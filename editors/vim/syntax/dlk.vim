@@ -8,7 +8,7 @@ syntax match dlkNumber /\<[0-9]\+\>/
 syntax match dlkServer /\<s[0-9]\+\>/
 syntax match dlkWord /\<\%(and\|answered\|by\|checked\|from\|guarded\|in\|min\|max\|nobody\|none\|not\|of\|off\|or\|over\|resource\|sometimes\|step\|stop\|to\|until\|valid\|for\|empty\|wiped\|frozen\|version\|before\|once\|majority\|strict\|grant\|all\|confirmed\|counters\|ordered\|server\|caller\|observed\|poll\|queue\)\>/
 syntax match dlkClaim /\<\%(expect\|final\|value\|holds\|believes\|never\|blocked\|token\|grants\|writes\|effects\|wasted\|idle\|clean\|iff\|always\)\>/
-syntax match dlkLine /\<\%(scenario\|lock\|let\|at\|every\|when\|steps\|use\|me\|run\|sweep\|explore\|any\|maybe\|where\|ties\)\>/
+syntax match dlkLine /\<\%(scenario\|lock\|let\|at\|every\|when\|steps\|use\|me\|run\|ask\|sweep\|explore\|any\|maybe\|where\|ties\)\>/
 syntax match dlkSetting /\<\%(servers\|quorum\|fencing\|leases\|handback\|tokens\|validity\|judge\|reentrant\|permits\|initial\|waiting\|horizon\)\>/
 syntax match dlkOutcome /\<\%(granted\|denied\|renewed\|lost\|released\|expired\|taken\|accepted\|rejected\|yes\|no\|unheard\|skipped\|heard\|done\|connected\)\>/
 syntax match dlkSuffix /\<\%(ttl\|on\|rate\|retry\|shared\|afresh\|wait\|steal\|give[ \t]\+up\|as\|recreate\|if\|guard\|arrives\|reply\)\>/

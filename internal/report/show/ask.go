@@ -1,12 +1,15 @@
 package show
 
 import (
+	"maps"
 	"slices"
 
 	"dlock/dsl"
 	"dlock/engine"
+	"dlock/internal/page"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
+	"dlock/internal/study"
 )
 
 // maxQuestions is how many questions a run has: nobody answers more.
@@ -38,19 +41,60 @@ func ask(lines []run.Happening, steps []Step) {
 	}
 }
 
+// pin puts the questions of the file at their steps, in place of derived ones, and tells which found a step. Several about one client
+// and tick take its steps there in turn.
+func pin(questions []study.Question, lines []run.Happening, steps []Step) map[*dsl.Ask]bool {
+	asked, taken := map[*dsl.Ask]bool{}, map[int]bool{}
+	for _, q := range questions {
+		asked[q.Ask] = false
+		for i := range lines {
+			h := &lines[i]
+			if q.Tick < h.From || q.Tick > h.To || h.Who != q.Client || !answered(h.Event) || taken[i] {
+				continue
+			}
+			if own := outcomeQuestion(h, page.Safe(q.Text)); len(own.Choices) > 1 && own.Right >= 0 {
+				steps[i].Ask, asked[q.Ask], taken[i] = own, true, true
+				break
+			}
+		}
+	}
+	return asked
+}
+
+// Unasked gives the questions of the file for which none of its runs has a step, in the order of the file.
+func (s *Show) Unasked() []*dsl.Ask {
+	asked := map[*dsl.Ask]bool{}
+	for i := range s.Runs {
+		for q, found := range s.Runs[i].asked {
+			asked[q] = asked[q] || found
+		}
+	}
+	maps.DeleteFunc(asked, func(_ *dsl.Ask, found bool) bool { return found })
+	return slices.SortedFunc(maps.Keys(asked), func(a, b *dsl.Ask) int { return a.Span.Start.Line - b.Span.Start.Line })
+}
+
+// answered tells whether a client hears an answer with an event.
+func answered(e *engine.Event) bool {
+	return e != nil && e.Outcome != engine.Sent && e.Outcome != engine.Unheard
+}
+
 // question asks for the outcome of an event; nil if nobody decides.
 func question(h *run.Happening, values map[*run.Teller]string) *Question {
-	e := h.Event
-	if e.Background || e.Outcome == engine.Sent || e.Outcome == engine.Unheard {
+	if h.Event.Background || !answered(h.Event) {
 		return nil
 	}
-	switch e.Verb {
+	switch h.Event.Verb {
 	case engine.Append, engine.Write:
 		return valueQuestion(h, values)
 	case engine.Acquire, engine.Renew, engine.Check, engine.Do:
-	default:
-		return nil
+		return outcomeQuestion(h, h.Who+" "+h.What+": what is the answer?")
 	}
+	return nil
+}
+
+// outcomeQuestion offers the outcomes that the verb of an event can have.
+func outcomeQuestion(h *run.Happening, text string) *Question {
+	e := h.Event
 	right := e.Outcome
 	if right == engine.Waiting { // it was denied, and asks again
 		right = engine.Denied
@@ -60,7 +104,7 @@ func question(h *run.Happening, values map[*run.Teller]string) *Question {
 		choices = append(choices, engine.Skipped.String())
 	}
 	choices = slices.DeleteFunc(choices, func(c string) bool { return c == engine.Unheard.String() }) // the line itself says so
-	return &Question{h.Who + " " + h.What + ": what is the answer?", choices, slices.Index(choices, right.String())}
+	return &Question{text, choices, slices.Index(choices, right.String())}
 }
 
 // valueQuestion asks for the value after a write: what was there, what the client computed from its copy, and what it would have

@@ -1,10 +1,8 @@
 package show
 
 import (
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
 
 	"dlock/audit"
 	"dlock/engine"
@@ -34,6 +32,7 @@ func runOf(r *study.Run) Run {
 		out.Steps[i] = stepOf(&lines[i])
 	}
 	ask(lines, out.Steps)
+	out.asked = pin(r.Questions, lines, out.Steps)
 	for i := range r.Claims {
 		if c := &r.Claims[i]; !run.Holds(c) {
 			out.Claims[i].Step = decidedAt(r.Record, c.Event, lines)
@@ -140,8 +139,15 @@ func about(text string) string {
 	return strings.TrimSpace(strings.Join(out, "\n"))
 }
 
-// titles finds what a pointer would be told over a mark, which the steps say, and the line ends.
-var titles = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`<title>[^<]*</title>|\n`) })
+// untitled leaves out what a pointer would be told over a mark, which the steps say, and the line ends.
+func untitled(svg string) string {
+	var b strings.Builder
+	for part := range strings.SplitSeq(svg, "</title>") {
+		before, _, _ := strings.Cut(part, "<title>")
+		b.WriteString(before)
+	}
+	return strings.ReplaceAll(b.String(), "\n", "")
+}
 
 // closed ends what has nothing in it then.
 var closed = strings.NewReplacer("></rect>", "/>", "></circle>", "/>", "></path>", "/>", "></line>", "/>")
@@ -165,7 +171,7 @@ func pictures(t *run.Teller, lines []run.Happening) []Picture {
 			out = out[:len(out)-1] // it has no step of its own
 		}
 		d := picture.Draw(scenes)
-		out = append(out, Picture{SVG: closed.Replace(titles().ReplaceAllString(d.SVG, "")), From: next, Scale: d.Scale, Lanes: [2]float64{d.Top, d.Bottom}})
+		out = append(out, Picture{SVG: closed.Replace(untitled(d.SVG)), From: next, Scale: d.Scale, Lanes: [2]float64{d.Top, d.Bottom}})
 	}
 	return out
 }

@@ -3,6 +3,7 @@
 package show
 
 import (
+	"dlock/dsl"
 	"dlock/internal/page"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
@@ -43,6 +44,8 @@ type Run struct {
 	// Open is the step to begin with: where the gravest law breaks, else the one by which a claim fails, else the first one.
 	Open    int     `json:"open"`
 	Numbers Numbers `json:"numbers"`
+
+	asked map[*dsl.Ask]bool // the questions of the file about this run, and whether a step has them
 }
 
 // Picture shows some steps of a run.

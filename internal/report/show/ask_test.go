@@ -1,0 +1,56 @@
+package show_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"dlock/internal/report/reporttest"
+	"dlock/internal/report/show"
+)
+
+func TestAFilePinsItsQuestions(t *testing.T) {
+	const text = `let late = 16
+at 0 A acquire ttl 10
+at 8 B acquire ttl 10 retry every 1
+at 14 B write "B"
+at late A read
+at late A write "A"
+at late A release
+ask at late A "? write"
+ask at late A "? release"
+ask at late A "? one too many"
+ask at 3 A "? nothing"
+ask at 10 A "? a lease ends by itself"
+run "off" {
+  ask at 9 B "? while it waits"
+}
+run "on" {
+  fencing on
+  let late = 30
+}
+`
+	s := show.Of(reporttest.Studied(t, text), []byte(text))
+	var got []string
+	for _, r := range s.Runs {
+		for _, step := range r.Steps {
+			if q := step.Ask; q != nil && q.Text[0] == '?' {
+				got = append(got, fmt.Sprintf("%s %d %s %v: %s", r.Name, step.T, q.Text, q.Choices, q.Choices[q.Right]))
+			}
+		}
+	}
+	for _, q := range s.Unasked() {
+		got = append(got, q.Text)
+	}
+	want := []string{
+		"off 8 ? while it waits [granted denied]: denied",
+		"off 16 ? write [accepted rejected]: accepted",
+		"off 16 ? release [released expired taken]: taken",
+		"on 30 ? write [accepted rejected]: rejected",
+		"on 30 ? release [released expired taken]: expired",
+		"? one too many", "? nothing", "? a lease ends by itself",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got  %q\nwant %q", got, want)
+	}
+}
