@@ -1,5 +1,5 @@
 // Command dlock-site writes the playground as files that any server can hand out, or as one file that opens by itself. It needs Go,
-// which builds the core as WASM.
+// which builds the core as WASM, and xz, which packs it.
 //
 //	go run ./cmd/dlock-site -o site
 //	go run ./cmd/dlock-site -o . --one-file
@@ -7,8 +7,8 @@ package main
 
 import (
 	"bytes"
-	"compress/gzip"
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -29,7 +29,10 @@ func main() {
 		flag.Usage()
 		os.Exit(2)
 	}
-	files, err := site(context.Background(), *whole)
+	files, oneFile, err := site(context.Background())
+	if *whole {
+		files = []disk.File{oneFile}
+	}
 	if err == nil {
 		for i := range files {
 			files[i].Path = filepath.Join(*out, files[i].Path)
@@ -45,38 +48,33 @@ func main() {
 	}
 }
 
-// site makes the files of the playground.
-func site(ctx context.Context, whole bool) ([]disk.File, error) {
+// site makes the playground in its two forms.
+func site(ctx context.Context) (served []disk.File, oneFile disk.File, err error) {
 	root, err := run(ctx, "go", "env", "GOROOT")
 	if err != nil {
-		return nil, err
+		return nil, oneFile, err
 	}
 	loader, err := os.ReadFile(filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "wasm_exec.js"))
 	if err != nil {
-		return nil, err
+		return nil, oneFile, err
 	}
 	core, err := core(ctx)
 	if err != nil {
-		return nil, err
+		return nil, oneFile, err
 	}
 	// The page has no server that could make up a nonce, and nothing in it from others could use one: it only tells the browser
 	// that the editor's own styles are meant.
 	p := web.Playground{Worker: string(loader), Nonce: "editor", Answer: play.Ask(ctx, []byte(web.First().Text), play.Query{Do: play.Play})}
-	if whole {
-		p.Core = core
-	}
-	var page bytes.Buffer
-	if err := p.Write(&page); err != nil {
-		return nil, err
-	}
-	if whole {
-		return []disk.File{{Path: "playground.html", Text: page.Bytes()}}, nil
-	}
-	return []disk.File{{Path: "index.html", Text: page.Bytes()}, {Path: web.CoreFile, Text: core}}, nil
+	var page, whole bytes.Buffer
+	err = errors.Join(p.Write(&page), p.WriteWith(&whole, core))
+	return []disk.File{{Path: "index.html", Text: page.Bytes()}, {Path: web.CoreFile, Text: core}}, disk.File{Path: "playground.html", Text: whole.Bytes()}, err
 }
 
-// core builds the core and packs it. Without inlining it is a fifth smaller, and still answers within a few milliseconds.
+// core builds the core and packs it. Without inlining it is a fifth smaller.
 func core(ctx context.Context) ([]byte, error) {
+	if _, err := exec.LookPath("xz"); err != nil {
+		return nil, errors.New("the program xz is not on the PATH; install the package xz-utils or xz")
+	}
 	dir, err := os.MkdirTemp("", "dlock-site-")
 	if err != nil {
 		return nil, err
@@ -86,22 +84,8 @@ func core(ctx context.Context) ([]byte, error) {
 	if _, err := run(ctx, "go", "build", "-trimpath", "-ldflags=-s -w", "-gcflags=all=-l", "-o", file, "dlock/cmd/dlock-wasm"); err != nil {
 		return nil, err
 	}
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return nil, err
-	}
-	var packed bytes.Buffer
-	w, err := gzip.NewWriterLevel(&packed, gzip.BestCompression)
-	if err != nil {
-		return nil, err
-	}
-	if _, err := w.Write(text); err != nil {
-		return nil, err
-	}
-	if err := w.Close(); err != nil {
-		return nil, err
-	}
-	return packed.Bytes(), nil
+	// Instructions of WASM begin at any byte (pb), and follow from the byte before them (lc).
+	return run(ctx, "xz", "--stdout", "--threads=1", "--check=crc32", "--lzma2=preset=7,nice=128,pb=0,lc=4", file)
 }
 
 func run(ctx context.Context, name string, args ...string) ([]byte, error) {

@@ -10,35 +10,35 @@ import (
 	"path/filepath"
 	"testing"
 
+	"dlock/internal/effort"
 	"dlock/internal/web"
 	"dlock/internal/web/webtest"
 )
 
 // What a visitor waits for, in bytes. The core has the size that Go's compiler gives it.
 const (
-	maxCore = 2_800_000 // packed, as it goes over the wire
+	maxCore = 1_900_000 // packed, as it goes over the wire
 	maxPage = 700_000   // before the server packs it
-	maxFile = 4_400_000 // the page as one file
+	maxFile = 2_600_000 // the page as one file
 )
 
 // TestSite builds the site, holds it to its size and lets a browser do with it what people do.
 func TestSite(t *testing.T) {
 	webtest.Wanted(t)
+	effort.Program(t, "xz")
 	dir := t.TempDir()
-	for _, whole := range []bool{false, true} {
-		files, err := site(t.Context(), whole)
-		if err != nil {
-			t.Fatal(err)
+	files, oneFile, err := site(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range append(files, oneFile) {
+		limit := map[string]int{"index.html": maxPage, web.CoreFile: maxCore, "playground.html": maxFile}[f.Path]
+		t.Logf("%s: %d bytes", f.Path, len(f.Text))
+		if len(f.Text) > limit {
+			t.Errorf("%s has %d bytes, more than %d", f.Path, len(f.Text), limit)
 		}
-		for _, f := range files {
-			limit := map[string]int{"index.html": maxPage, web.CoreFile: maxCore, "playground.html": maxFile}[f.Path]
-			t.Logf("%s: %d bytes", f.Path, len(f.Text))
-			if len(f.Text) > limit {
-				t.Errorf("%s has %d bytes, more than %d", f.Path, len(f.Text), limit)
-			}
-			if err := os.WriteFile(filepath.Join(dir, f.Path), f.Text, 0o600); err != nil {
-				t.Fatal(err)
-			}
+		if err := os.WriteFile(filepath.Join(dir, f.Path), f.Text, 0o600); err != nil {
+			t.Fatal(err)
 		}
 	}
 	served := httptest.NewServer(http.FileServer(http.Dir(dir)))

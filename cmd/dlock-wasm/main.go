@@ -7,6 +7,7 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"runtime/debug"
 	"syscall/js"
 
 	"dlock/internal/play"
@@ -14,6 +15,7 @@ import (
 )
 
 func main() {
+	debug.SetGCPercent(400) // with one thread and a small heap, the usual rate would collect after nearly every key
 	js.Global().Set("dlock", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		query, progress := args[1], &study.Progress{}
 		q := play.Query{Do: query.Get("do").String(), File: query.Get("file").String(), Block: query.Get("block").String(), Progress: progress}

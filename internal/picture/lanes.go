@@ -133,7 +133,11 @@ func (d *drawing) bar(l *Lane, b Bar, top length, class, on string) {
 		}
 	}
 	if text := page.Safe(b.Text); widthOf(text) < edges[free+1]-edges[free] {
-		write := func() { d.text((edges[free]+edges[free+1])/2, top+12*pixel, "mid small"+on, text) }
+		x := (edges[free] + edges[free+1]) / 2
+		if b.Kind == Value { // at the tick of its write, so that a page shows it whole when it stops there
+			x = min(x, max(d.scale.mid(b.From), edges[free]+widthOf(text)/2+3*pixel))
+		}
+		write := func() { d.text(x, top+12*pixel, "mid small"+on, text) }
 		if b.Kind == Holds { // its text names the end
 			d.since(b.To, write)
 		} else {

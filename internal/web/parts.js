@@ -96,7 +96,7 @@ export class Picture {
     set(this.label, {x: middle, y: top - 8});
     this.label.textContent = text;
     this.reached = right / this.size.width;
-    this.reveal();
+    requestAnimationFrame(() => this.reveal()); // at once, it would lay out a page that is half changed
   }
 
   /** Scrolls to the line, where the picture is wider than its room. */

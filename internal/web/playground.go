@@ -3,7 +3,6 @@ package web
 import (
 	"bytes"
 	"embed"
-	"encoding/base64"
 	"fmt"
 	"io"
 	"io/fs"
@@ -17,8 +16,8 @@ import (
 	"dlock/scenarios"
 )
 
-//go:generate npm --prefix playground/codemirror ci --no-audit --no-fund --ignore-scripts --loglevel=error
-//go:generate node playground/codemirror/build.js
+//go:generate npm --prefix playground/libraries ci --prefer-offline --no-audit --no-fund --ignore-scripts --loglevel=error
+//go:generate node playground/libraries/build.js
 
 //go:embed playground/*.js playground/*.css playground/*.html
 var playground embed.FS
@@ -37,19 +36,26 @@ type Playground struct {
 	Open *Text // the file that it shows; nil for the first example
 	// Worker is the script that runs the core in the page; "" if the one who serves the page answers.
 	Worker string
-	// Core is the core as WASM, packed with gzip; nil if it lies beside the page as CoreFile.
-	Core []byte
 	// Answer is what the core says of the first example, so that a page shows it before the core is loaded; it may be nil.
 	Answer any
 	// Nonce lets the editor write its own styles. Whoever serves the page should take another one each time.
 	Nonce string
 }
 
-// CoreFile is what a playground calls its core that lies beside it.
-const CoreFile = "dlock.wasm.gz"
+// CoreFile is what a playground calls its core that lies beside it: WASM, packed with xz.
+const CoreFile = "dlock.wasm.xz"
 
-// Write writes the page: one HTML file that needs nothing but the core, if that is not inside. It returns the first error of w.
+// Write writes the page: one HTML file that needs nothing but the core. It returns the first error of w.
 func (p *Playground) Write(w io.Writer) error {
+	head, rest, err := p.page()
+	if err == nil {
+		_, err = io.WriteString(w, head+rest)
+	}
+	return err
+}
+
+// page gives the page in two parts. The first has its security policy, which lets the further scripts run too.
+func (p *Playground) page(further ...string) (head, rest string, err error) {
 	viewer, style := Viewer()
 	var script strings.Builder
 	script.WriteString("'use strict';{\n" + viewer + "\n{\n") // with a scope of their own, the modules may use the viewer's names for something else
@@ -57,40 +63,37 @@ func (p *Playground) Write(w io.Writer) error {
 		script.WriteString(joined(played(name)))
 	}
 	script.WriteString("}}")
-	editor := played("codemirror.js")
+	scripts := []string{played("codemirror.js"), script.String()}
 	style += sheet(picture.Sheet()) + sheet(played("play.css"))
 	runs, reach := "", "connect-src 'self'"
 	if p.Worker != "" {
 		runs, reach = " 'wasm-unsafe-eval'", "worker-src blob:; "+reach
 	}
-	if p.Core != nil {
-		reach += " data:"
+	for _, s := range slices.Concat(scripts, further) {
+		runs += " '" + hash(s) + "'"
 	}
-	var b bytes.Buffer
-	fmt.Fprintf(&b, `<!doctype html>
+	head = fmt.Sprintf(`<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src '%s' '%s'%s; style-src '%s' 'nonce-%s'; %s; base-uri 'none'; form-action 'none'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src%s; style-src '%s' 'nonce-%s'; %s; base-uri 'none'; form-action 'none'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="description" content="Write down what the clients of a distributed lock do, and see what happens.">
 <title>dlock playground</title>
-<style>%s</style>
-<body class="play">
-%s<script type="application/json" id="data">`, hash(editor), hash(script.String()), runs, hash(style), p.Nonce, reach, style, played("play.html"))
-	err := data(&b, map[string]any{"examples": examples(), "vocabulary": dsl.Vocabulary(), "nonce": p.Nonce, "file": p.Open, "answer": p.Answer})
+`, runs, hash(style), p.Nonce, reach)
+	var b bytes.Buffer
+	fmt.Fprintf(&b, "<style>%s</style>\n<body class=\"play\">\n%s<script type=\"application/json\" id=\"data\">", style, played("play.html"))
+	err = data(&b, map[string]any{"examples": examples(), "vocabulary": dsl.Vocabulary(), "nonce": p.Nonce, "file": p.Open, "answer": p.Answer})
 	if err != nil {
-		return err
+		return "", "", err
 	}
 	b.WriteString("</script>\n")
 	if p.Worker != "" {
-		fmt.Fprintf(&b, "<script type=\"text/plain\" id=\"worker\">%s\n%s</script>\n", p.Worker, played("worker.js"))
+		fmt.Fprintf(&b, "<script type=\"text/plain\" id=\"worker\">%s\n%s\n%s</script>\n", p.Worker, played("xz.js"), played("worker.js"))
 	}
-	if p.Core != nil {
-		fmt.Fprintf(&b, "<script type=\"text/plain\" id=\"core\">%s</script>\n", base64.StdEncoding.EncodeToString(p.Core))
+	for _, s := range scripts {
+		fmt.Fprintf(&b, "<script>%s</script>\n", s)
 	}
-	fmt.Fprintf(&b, "<script>%s</script>\n<script>%s</script>\n</html>\n", editor, script.String())
-	_, err = w.Write(b.Bytes())
-	return err
+	return head, b.String() + "</html>\n", nil
 }
 
 func played(name string) string {
@@ -104,7 +107,7 @@ func played(name string) string {
 // First is the lesson that a playground begins with.
 func First() Text { return examples()[0].Files[0].Text }
 
-// lessons is a list of examples under one heading.
+// lessonGroup is a list of examples under one heading.
 type lessonGroup struct {
 	Name  string   `json:"name"`
 	Files []lesson `json:"files"`

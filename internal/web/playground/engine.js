@@ -34,10 +34,10 @@ const patience = 5000;
 
 /** Asks the core in a worker. An answer that takes too long, or that nobody wants any more, ends the worker. */
 class Worked {
-  /** @param {Promise<WebAssembly.Module>} module @param {string} script of the worker */
-  constructor(module, script) {
+  /** @param {Promise<WebAssembly.Module>} module @param {string} address of the worker's script */
+  constructor(module, address) {
     this.module = module;
-    this.address = URL.createObjectURL(new Blob([script], {type: 'text/javascript'}));
+    this.address = address;
     /** @type {Promise<any>} */
     this.last = Promise.resolve();
   }
@@ -86,19 +86,28 @@ class Worked {
   }
 }
 
-/** Loads the core. It lies packed in the page or beside it. */
-async function compiled() {
-  const inside = document.getElementById('core')?.textContent;
-  const packed = await fetch(inside ? 'data:application/gzip;base64,' + inside : 'dlock.wasm.gz');
-  if (!packed.ok) throw new Error('The core of dlock could not be loaded.');
-  const body = packed.body.pipeThrough(new DecompressionStream('gzip'));
-  return WebAssembly.compileStreaming(new Response(body, {headers: {'Content-Type': 'application/wasm'}}));
+/**
+ * Loads the core. It lies packed beside the page, unless unpack.js has found it in the page. A worker unpacks it, so that the page answers
+ * meanwhile.
+ * @param {string} address of the worker's script
+ */
+async function compiled(address) {
+  const failed = new Error('The core of dlock could not be loaded.');
+  const response = globalThis.packedCore ?? await fetch('dlock.wasm.xz');
+  if (!response.ok) throw failed;
+  const worker = new Worker(address);
+  worker.postMessage(await response.arrayBuffer());
+  const {data} = await new Promise((resolve) => { worker.onmessage = worker.onerror = resolve; });
+  worker.terminate();
+  if (!data) throw failed;
+  return WebAssembly.compile(data);
 }
 
 /** Gives one engine for what is typed and one for searches, so that neither waits for the other. */
 export function engines() {
   const script = document.getElementById('worker')?.textContent;
   if (!script) return [new Served(), new Served()];
-  const module = compiled();
-  return [new Worked(module, script), new Worked(module, script)];
+  const address = URL.createObjectURL(new Blob([script], {type: 'text/javascript'}));
+  const module = compiled(address);
+  return [new Worked(module, address), new Worked(module, address)];
 }

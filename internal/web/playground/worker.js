@@ -1,4 +1,4 @@
-// Runs the core. The first message is its module, every other one a question.
+// Runs the core. The first message is its module, every other one a question. A worker that is sent bytes only unpacks them.
 let ready, told = 0;
 
 function tell(members, states) {
@@ -9,6 +9,11 @@ function tell(members, states) {
 }
 
 onmessage = async ({data}) => {
+  if (data instanceof ArrayBuffer) {
+    const unpacked = new globalThis['xz-decompress'].XzReadableStream(new Response(data).body);
+    new Response(unpacked).arrayBuffer().then((core) => postMessage(core, [core]), () => postMessage(null));
+    return;
+  }
   if (data instanceof WebAssembly.Module) {
     const go = new Go();
     ready = WebAssembly.instantiate(data, go.importObject).then((instance) => void go.run(instance));

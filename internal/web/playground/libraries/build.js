@@ -1,10 +1,10 @@
-// Packs what entry.js names, and the licences of all that is in it, into one file.
+// Writes the libraries of the playground with their licences: what editor.js names as codemirror.js, and the decoder of the core as xz.js.
 import {build} from 'esbuild';
-import {readFileSync, readdirSync, writeFileSync} from 'node:fs';
+import {copyFileSync, readFileSync, readdirSync, writeFileSync} from 'node:fs';
 
 process.chdir(import.meta.dirname);
 const {metafile, outputFiles} = await build({
-  absWorkingDir: import.meta.dirname, entryPoints: ['entry.js'], bundle: true, minify: true, format: 'iife', globalName: 'CodeMirror', target: 'es2022', metafile: true, write: false,
+  absWorkingDir: import.meta.dirname, entryPoints: ['editor.js'], bundle: true, minify: true, format: 'iife', globalName: 'CodeMirror', target: 'es2022', metafile: true, write: false,
 });
 const packages = [...new Set(Object.keys(metafile.inputs).map((path) => /^node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1]).filter(Boolean))].sort();
 const licences = new Map();
@@ -15,3 +15,4 @@ for (const name of packages) {
 }
 const banner = [...licences].map(([text, names]) => `${names.join(', ')}\n\n${text}`).join('\n\n');
 writeFileSync('../codemirror.js', `/*\n${banner}\n*/\n${outputFiles[0].text}`);
+copyFileSync('node_modules/xz-decompress/dist/package/xz-decompress.min.js', '../xz.js');
