@@ -1,8 +1,9 @@
-// dlock in VS Code: its language server, and commands that run dlock on a file.
+// dlock in VS Code: its language server, the test explorer, and commands that run dlock on a file.
 const { execFile, spawn } = require('node:child_process');
 const path = require('node:path');
 const vscode = require('vscode');
 const { LanguageClient } = require('vscode-languageclient/node');
+const { explore } = require('./explorer');
 
 const program = () => vscode.workspace.getConfiguration('dlock').get('path') || 'dlock';
 
@@ -104,6 +105,7 @@ exports.activate = async context => {
     context.subscriptions.push(vscode.commands.registerCommand(`dlock.${verb}`, (uri, block) => inTerminal(verb, uri, typeof block === 'string' ? block : '')));
   }
   context.subscriptions.push(
+    ...explore(program),
     vscode.commands.registerCommand('dlock.report', preview),
     vscode.workspace.onDidChangeConfiguration(async change => {
       if (change.affectsConfiguration('dlock.path')) {

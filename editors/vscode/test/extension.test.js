@@ -54,3 +54,24 @@ test('a code lens runs its block, whatever its name is', { timeout: 60_000 }, as
   assert.match(printed, /granted[^]*exit code 0/);
   assert.doesNotMatch(printed, /other/);
 });
+
+test('the test explorer shows claims, goldens and errors', { timeout: 60_000 }, async () => {
+  delete process.env.CI; // there dlock records no goldens
+  const { resolveHandler, profiles, results } = seen.explorer;
+  await resolveHandler();
+  const run = async (profile, schedule) => {
+    fs.writeFileSync(file, schedule);
+    await profiles[profile]({}, { onCancellationRequested: () => ({ dispose() {} }) });
+    return results.splice(0).join('\n');
+  };
+  const good = 'at 0 A acquire ttl 5\nexpect at 0 A granted\n';
+  const passed = 'passed: expect at 0 A granted\npassed: the transcript equals its golden\npassed: file';
+  assert.match(await run('Test', good), /^passed: expect.*\nfailed: .*There is no golden yet.*\nfailed: file$/);
+  assert.equal(await run('Record goldens', good), passed);
+  assert.equal(await run('Test', good), passed);
+  assert.match(await run('Test', good.replace('5', '6')), /failed: the transcript.*ttl 5.* => .*ttl 6/);
+  assert.match(await run('Test', good.replace('granted', 'denied')), /^failed: expect at 0 A denied: A was granted at 0/);
+  assert.match(await run('Test', text), /^errored: file: `aquire` is not a verb$/);
+  settings.path = path.join(dir, 'no-dlock');
+  assert.match(await run('Test', good), /^errored: file: .*no-dlock/);
+});
