@@ -19,22 +19,23 @@ import (
 
 var update = flag.Bool("update", false, "write the files that colour schedules")
 
-// look is how a kind of text is marked: by a scope of TextMate, and by a group of Vim that takes the colour of a general one.
-type look struct{ scope, group, like string }
+// look is how a kind of text is marked: by a scope of TextMate, by a group of Vim that takes the colour of a general one, and by a
+// capture of tree-sitter.
+type look struct{ scope, group, like, capture string }
 
 var looks = map[string]look{
-	"lines":        {"keyword.control.line", "dlkLine", "Statement"},
-	"verbs":        {"support.function.verb", "dlkVerb", "Function"},
-	"after a verb": {"keyword.other.suffix", "dlkSuffix", "Keyword"},
-	"outcomes":     {"constant.language.outcome", "dlkOutcome", "Constant"},
-	"settings":     {"support.type.setting", "dlkSetting", "Type"},
-	"laws":         {"entity.name.type.law", "dlkLaw", "Special"},
-	"claims":       {"keyword.other.claim", "dlkClaim", "Keyword"},
-	"others":       {"keyword.other.word", "dlkWord", "Keyword"},
-	"comment":      {"comment.line.number-sign", "dlkComment", "Comment"},
-	"text":         {"string.quoted.double", "dlkText", "String"},
-	"number":       {"constant.numeric", "dlkNumber", "Number"},
-	"server":       {"variable.language.server", "dlkServer", "Identifier"},
+	"lines":        {"keyword.control.line", "dlkLine", "Statement", "keyword.control"},
+	"verbs":        {"support.function.verb", "dlkVerb", "Function", "function"},
+	"after a verb": {"keyword.other.suffix", "dlkSuffix", "Keyword", "keyword"},
+	"outcomes":     {"constant.language.outcome", "dlkOutcome", "Constant", "constant"},
+	"settings":     {"support.type.setting", "dlkSetting", "Type", "type"},
+	"laws":         {"entity.name.type.law", "dlkLaw", "Special", "attribute"},
+	"claims":       {"keyword.other.claim", "dlkClaim", "Keyword", "keyword"},
+	"others":       {"keyword.other.word", "dlkWord", "Keyword", "keyword"},
+	"comment":      {"comment.line.number-sign", "dlkComment", "Comment", "comment"},
+	"text":         {"string.quoted.double", "dlkText", "String", "string"},
+	"number":       {"constant.numeric", "dlkNumber", "Number", "constant.numeric"},
+	"server":       {"variable.language.server", "dlkServer", "Identifier", "variable.builtin"},
 }
 
 // rule marks what one of its words, or a pattern that both engines read alike, finds.
@@ -127,6 +128,23 @@ func vim() []byte {
 	return out.Bytes()
 }
 
+// highlights gives the query for tree-sitter. No word has two captures, since editors differ in which of them counts.
+func highlights() []byte {
+	var out bytes.Buffer
+	fmt.Fprintf(&out, "; Colours of dlock schedules, %s.\n", made)
+	for _, node := range []string{"comment", "text", "number"} {
+		fmt.Fprintf(&out, "(%s) @%s\n", node, looks[node].capture)
+	}
+	fmt.Fprintf(&out, "((word) @%[1]s (#match? @%[1]s \"^s[0-9]+$\"))\n", looks["server"].capture)
+	for _, r := range rules() {
+		if r.words != nil {
+			words := strings.ReplaceAll(strings.Join(r.words, " "), " ", `" "`)
+			fmt.Fprintf(&out, "((word) @%[1]s (#any-of? @%[1]s \"%s\"))\n", r.capture, words)
+		}
+	}
+	return out.Bytes()
+}
+
 // After a change of the language: go generate ./editors
 func TestColoursAreFresh(t *testing.T) {
 	for _, g := range dsl.Vocabulary() {
@@ -134,7 +152,12 @@ func TestColoursAreFresh(t *testing.T) {
 			t.Errorf("the words of %q have no look", g.Name)
 		}
 	}
-	for name, want := range map[string][]byte{"vscode/syntaxes/dlk.tmLanguage.json": textMate(t), "vim/syntax/dlk.vim": vim()} {
+	for name, want := range map[string][]byte{
+		"vscode/syntaxes/dlk.tmLanguage.json": textMate(t),
+		"vim/syntax/dlk.vim":                  vim(),
+		"tree-sitter/queries/highlights.scm":  highlights(),
+		"zed/languages/dlk/highlights.scm":    highlights(),
+	} {
 		path := filepath.FromSlash(name)
 		if *update {
 			if err := os.WriteFile(path, want, 0o644); err != nil {

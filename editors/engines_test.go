@@ -185,3 +185,18 @@ func TestVimSyntax(t *testing.T) {
 		return cmd
 	})
 }
+
+// The grammar of Helix and Zed, here in Neovim, parses every sample and marks the same.
+func TestTreeSitter(t *testing.T) {
+	effort.Slow(t, "it colours every example")
+	nvim, parser := effort.Program(t, "nvim"), filepath.Join(t.TempDir(), "dlk.so")
+	build := exec.CommandContext(t.Context(), effort.Program(t, "cc"), "-shared", "-fPIC", "-o", parser, "tree-sitter/src/parser.c")
+	if out, err := build.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	compare(t, func(l look) string { return l.capture }, func(from, to string) *exec.Cmd {
+		cmd := exec.CommandContext(t.Context(), nvim, "--headless", "--clean", "-n", "-c", "luafile testdata/marks.lua", "-c", "cquit")
+		cmd.Env = append(os.Environ(), "FROM="+from, "TO="+to, "PARSER="+parser, "HOME="+t.TempDir())
+		return cmd
+	})
+}
