@@ -136,7 +136,7 @@ linters:
         words-of-ci:
           list-mode: strict
           files: ["**/internal/report/ci/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/internal/page$, dlock/internal/report$]
+          allow: [$gostd, dlock/dsl$, dlock/internal/link$, dlock/internal/page$, dlock/internal/report$]
         samples:
           list-mode: strict
           files: ["**/internal/report/reporttest/*.go"]
@@ -195,7 +195,7 @@ linters:
           allow: [$gostd, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/report/run$, dlock/internal/study$, github.com/sourcegraph/jsonrpc2$]
         document:
           list-mode: strict
-          files: ["**/internal/document/*.go", "!$test"]
+          files: ["**/internal/document/*.go", "**/internal/enclosure/*.go", "!$test"]
           allow: [$gostd]
         golden:
           list-mode: strict
@@ -223,6 +223,7 @@ linters:
             - dlock/engine$
             - dlock/internal/disk$
             - dlock/internal/document$
+            - dlock/internal/enclosure$
             - dlock/internal/golden$
             - dlock/internal/grade$
             - dlock/internal/link$

@@ -14,6 +14,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/internal/disk"
+	"dlock/internal/enclosure"
 	"dlock/internal/link"
 	"dlock/internal/page"
 )
@@ -43,7 +44,8 @@ func (a *app) extractCommand() *cobra.Command {
 		Short: "Give back the schedule that a report, a figure or a link was made of",
 		Long: `The schedule comes back byte for byte. A report of several schedules holds all of them; --file chooses one.
 
-Transcripts hold no schedule, and some programs take it out of a picture when they make that smaller.`,
+A transcript holds its schedule if "dlock run --source" printed it, without blanks at the ends of lines. Some programs take
+the schedule out of a picture when they make that smaller.`,
 		Example: `  dlock extract docs/pause.svg
   dlock extract docs/pause.svg -o again.dlk`,
 		Args: oneFile,
@@ -86,14 +88,22 @@ const maxHolder = 64 << 20
 
 // holder gives the text of a file, or an argument that names none: it is a link then.
 func (a *app) holder(arg string) (text, name string, err error) {
+	if _, err := os.Stat(arg); err != nil && arg != stdinName {
+		if _, wrong := link.Read(arg); errors.Is(wrong, link.ErrNone) {
+			return "", "", fmt.Errorf("%s: %w; and it is no link, which has #1. and then many letters", shown(arg), cause(err))
+		}
+		return arg, "the link", nil
+	}
+	return a.readHolder(arg)
+}
+
+// readHolder gives the text of a file that may hold a schedule, and what messages call it.
+func (a *app) readHolder(arg string) (text, name string, err error) {
 	r, name := a.in, "standard input"
 	if arg != stdinName {
 		f, err := os.Open(arg)
 		if err != nil {
-			if _, wrong := link.Read(arg); errors.Is(wrong, link.ErrNone) {
-				return "", "", fmt.Errorf("%s: %w; and it is no link, which has #1. and then many letters", shown(arg), cause(err))
-			}
-			return arg, "the link", nil
+			return "", "", err
 		}
 		defer f.Close() //nolint:errcheck // nothing was written
 		r, name = f, shown(arg)
@@ -115,10 +125,14 @@ type held struct {
 }
 
 // errNothingHeld says what holds a schedule.
-var errNothingHeld = errors.New("there is no schedule in it; reports, figures and links hold theirs, and transcripts do not")
+var errNothingHeld = errors.New("there is no schedule in it; reports, figures and links hold theirs, and transcripts only with --source")
 
 // sources finds the schedules that a text holds.
 func sources(text string) ([]held, error) {
+	_, e, damaged := enclosure.Read(text)
+	if damaged == nil {
+		return []held{{e.File, &e.Source}}, nil
+	}
 	var found []held
 	for _, kind := range []struct {
 		begin, end string
@@ -143,6 +157,9 @@ func sources(text string) ([]held, error) {
 	}
 	if len(found) > 0 {
 		return found, nil
+	}
+	if !errors.Is(damaged, enclosure.ErrNone) {
+		return nil, damaged
 	}
 	l, err := link.Read(strings.Join(strings.Fields(text), "")) // mail programs break long links into lines
 	if errors.Is(err, link.ErrNone) || strings.Contains(text, "<") {

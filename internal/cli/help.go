@@ -24,7 +24,7 @@ var commandGroups = []struct {
 	{"Claims", []string{"test", "mutate", "check", "fmt", "grade"}},
 	{"Families", []string{"sweep", "compare", "matrix", "explore"}},
 	{"A closer look", []string{"shrink", "margin", "figure"}},
-	{"Hand on", []string{"report", "share", "open", "extract", "export"}},
+	{"Hand on", []string{"report", "share", "open", "extract", "verify", "export"}},
 	{"Reference", []string{"explain", "list", "lsp", "help", "completion", "version"}},
 }
 

@@ -301,7 +301,12 @@ func (a *app) script(name string) *source {
 		a.fail(err)
 		return nil
 	}
-	s := &source{name: filepath.ToSlash(name), text: text}
+	return a.parsed(filepath.ToSlash(name), text)
+}
+
+// parsed is script for a text that is there already.
+func (a *app) parsed(name string, text []byte) *source {
+	s := &source{name: name, text: text}
 	s.script, s.warnings = compile.Parse(s.name, text)
 	if s.warnings.HasErrors() {
 		a.diagnose(s, nil)

@@ -19,6 +19,7 @@ import (
 type reportFlags struct {
 	reports     []string // FORMAT=FILE
 	annotations string
+	site        string // of a playground
 }
 
 // testReport is a result in one format.
@@ -30,11 +31,15 @@ func (f *reportFlags) register(cmd *cobra.Command) {
 	cmd.Flags().StringArrayVar(&f.reports, "report", nil, "also write the result as `FORMAT=FILE`; the format is "+either(testFormats)+"; can be repeated")
 	f.annotations = "auto"
 	cmd.Flags().Var(&choice{value: &f.annotations, words: []string{"auto", "always", "never"}}, "annotations", "mark the lines that fail on GitHub; auto does it in GitHub Actions")
+	cmd.Flags().StringVar(&f.site, "site", "", "link each failure in the summary on GitHub to the playground at `URL`")
 	complete(cmd, "annotations", "auto", "always", "never")
 }
 
 // check finds what speaks against the reports before anything is tested. Scripts are what the test reads.
 func (f *reportFlags) check(scripts []string) ([]testReport, error) {
+	if err := checkSite(f.site); err != nil && f.site != "" {
+		return nil, fmt.Errorf("--site: %w", err)
+	}
 	var all []testReport
 	var targets []target
 	for _, text := range f.reports {
@@ -55,7 +60,7 @@ func (f *reportFlags) check(scripts []string) ([]testReport, error) {
 }
 
 // tell writes the reports and what GitHub reads.
-func (a *app) tell(t *tests, reports []testReport, annotations string) error {
+func (a *app) tell(t *tests, reports []testReport, f *reportFlags) error {
 	results := &ci.Results{Files: t.told(), Orphans: t.orphans}
 	var files []disk.File
 	for _, r := range reports {
@@ -73,7 +78,7 @@ func (a *app) tell(t *tests, reports []testReport, annotations string) error {
 		return fmt.Errorf("no report was written: %w", err)
 	}
 	actions, _ := a.env("GITHUB_ACTIONS")
-	if annotations == "never" || annotations == "auto" && actions != "true" {
+	if f.annotations == "never" || f.annotations == "auto" && actions != "true" {
 		return nil
 	}
 	a.flush()
@@ -81,7 +86,7 @@ func (a *app) tell(t *tests, reports []testReport, annotations string) error {
 	if err := ci.Annotations(a.err, results, a.fromRoot); err != nil {
 		return err
 	}
-	return a.stepSummary(results)
+	return a.stepSummary(results, f.site)
 }
 
 func (t *tests) write(w io.Writer, format string, results *ci.Results) error {
@@ -106,13 +111,13 @@ func (a *app) fromRoot(name string) string {
 }
 
 // stepSummary adds the result to the page of the workflow's run. Other steps write to the same file.
-func (a *app) stepSummary(results *ci.Results) error {
+func (a *app) stepSummary(results *ci.Results, site string) error {
 	path, ok := a.env("GITHUB_STEP_SUMMARY")
 	if !ok || path == "" {
 		return nil
 	}
 	var b bytes.Buffer
-	if err := ci.Summary(&b, results); err != nil {
+	if err := ci.Summary(&b, results, site); err != nil {
 		return err
 	}
 	return disk.Append(path, b.Bytes())

@@ -27,7 +27,7 @@ func (a *app) commands() []command {
 		{"sweep", a.sweepCommand}, {"explore", a.exploreCommand}, {"matrix", a.matrixCommand}, {"why", a.whyCommand}, {"margin", a.marginCommand},
 		{"shrink", a.shrinkCommand}, {"mutate", a.mutateCommand}, {"figure", a.figureCommand}, {"explain", a.explainCommand}, {"list", a.listCommand},
 		{"report", a.reportCommand}, {"share", a.shareCommand}, {"open", a.openCommand}, {"extract", a.extractCommand}, {"grade", a.gradeCommand}, {"export", a.exportCommand}, {"new", a.newCommand}, {"examples", a.examplesCommand},
-		{"lsp", a.lspCommand}, {"play", a.playCommand}, {"version", a.versionCommand}, {"completion", a.completionCommand},
+		{"verify", a.verifyCommand}, {"lsp", a.lspCommand}, {"play", a.playCommand}, {"version", a.versionCommand}, {"completion", a.completionCommand},
 	}
 }
 

@@ -43,7 +43,12 @@ func (o *overrides) list(cmd *cobra.Command) ([]compile.Override, error) {
 	if cmd.Flags().Changed("fencing") {
 		list = append(list, compile.Override{Name: "fencing", Value: o.fencing})
 	}
-	for _, s := range o.set {
+	return settings(list, o.set)
+}
+
+// settings adds to a list what --set says.
+func settings(list []compile.Override, set []string) ([]compile.Override, error) {
+	for _, s := range set {
 		one, err := override(s)
 		if err != nil {
 			return nil, fmt.Errorf("--set %w", err)
@@ -76,7 +81,7 @@ func override(s string) (compile.Override, error) {
 func (a *app) runCommand() *cobra.Command {
 	var over overrides
 	var run, format string
-	var quiet, strict bool
+	var quiet, strict, withSource bool
 	cmd := &cobra.Command{
 		Use:   "run FILE…",
 		Short: "Run schedules and show what happens",
@@ -106,7 +111,12 @@ breaks a law, unless --strict.`,
 			if err != nil {
 				return err
 			}
-			return a.run(cmd.Context(), found, list, run, a.printer(format, quiet), strict)
+			if withSource && (format != "text" || len(found) > 1) {
+				return errors.New("--source is for the transcript of one file, as text")
+			}
+			p := a.printer(format, quiet)
+			p.source = withSource
+			return a.run(cmd.Context(), found, list, run, p, strict)
 		},
 	}
 	over.register(cmd)
@@ -115,6 +125,7 @@ breaks a law, unless --strict.`,
 	addFormat(cmd, &format, "text", "json", "markdown")
 	cmd.Flags().BoolVarP(&quiet, "quiet", "q", false, "only the result, and the claims that fail")
 	cmd.Flags().BoolVar(&strict, "strict", false, "exit code 1 also if a run breaks a law of safety")
+	cmd.Flags().BoolVar(&withSource, "source", false, "print the schedule below the transcript, so that dlock verify can check it")
 	completeRuns(cmd)
 	a.addWatch(cmd)
 	return cmd
@@ -175,6 +186,9 @@ func (a *app) run(ctx context.Context, found []input, over []compile.Override, r
 		}
 		a.judge(s.name, file, strict)
 		p.add(file)
+		if p.source {
+			a.printf("%s", enclosed(s, over, run, p.opts))
+		}
 	}
 	if run != "" && !named && a.worst == ok {
 		return noRun(run, known)
@@ -359,6 +373,7 @@ type printer struct {
 	files  []*study.File
 	errs   []error
 	any    bool
+	source bool // a transcript carries its schedule
 }
 
 func (a *app) printer(format string, quiet bool) *printer {

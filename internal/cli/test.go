@@ -75,7 +75,7 @@ nothing to test.`,
 			if !all.done {
 				return err
 			}
-			return errors.Join(err, a.tell(&all, reports, f.annotations))
+			return errors.Join(err, a.tell(&all, reports, &f.reportFlags))
 		},
 	}
 	flags := cmd.Flags()

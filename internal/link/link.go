@@ -3,10 +3,10 @@
 //
 // The first number is the version. Version 1 is
 //
-//	#1.TEXT&t=12
+//	#1.TEXT&t=12&run=NAME
 //
-// where TEXT is the file's text, compressed (RFC 1951) and written in the letters of RFC 4648, section 5, without padding. What
-// follows an & is optional; a reader passes over what it does not know.
+// where TEXT is the file's text, compressed (RFC 1951) and written in the letters of RFC 4648, section 5, without padding. NAME is
+// written in the same letters. What follows an & is optional; a reader passes over what it does not know.
 package link
 
 import (
@@ -40,6 +40,7 @@ const NoTick = -1
 type Link struct {
 	Text []byte // of the schedule, byte for byte
 	Tick int64  // the moment to show, or NoTick
+	Run  string // the run to show; "" for the first one
 }
 
 // letters is strict: a link that was damaged by one letter should rather be refused than read wrongly.
@@ -58,6 +59,9 @@ func (l Link) String() string {
 	s := "#1." + letters.EncodeToString(packed.Bytes())
 	if l.Tick >= 0 {
 		s += "&t=" + strconv.FormatInt(l.Tick, 10)
+	}
+	if l.Run != "" {
+		s += "&run=" + letters.EncodeToString([]byte(l.Run))
 	}
 	return s
 }
@@ -89,6 +93,11 @@ func Read(address string) (Link, error) {
 		return l, err
 	}
 	for extra := range strings.SplitSeq(extras, "&") {
+		if run, is := strings.CutPrefix(extra, "run="); is {
+			if name, err := letters.DecodeString(run); err == nil {
+				l.Run = string(name)
+			}
+		}
 		if t, is := strings.CutPrefix(extra, "t="); is {
 			if at, err := strconv.ParseUint(t, 10, 63); err == nil {
 				l.Tick = int64(at) //nolint:gosec // it has 63 bits

@@ -23,13 +23,13 @@ func TestALinkGivesBackEveryByte(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []Link{
-		{nil, NoTick}, {pause, 12}, {pause, 0}, {noise[:100], NoTick}, {noise, 1_000_000_000}, {bytes.Repeat([]byte("a"), MaxText), 3},
-		{[]byte("\xef\xbb\xbfa\r\n\x00\xff#1.&t=5\r"), NoTick},
+		{nil, NoTick, ""}, {pause, 12, ""}, {pause, 0, "ä &t=5 #"}, {noise[:100], NoTick, ""}, {noise, 1_000_000_000, ""}, {bytes.Repeat([]byte("a"), MaxText), 3, ""},
+		{[]byte("\xef\xbb\xbfa\r\n\x00\xff#1.&t=5\r"), NoTick, ""},
 	} {
 		s := want.String()
 		for _, before := range []string{"", "https://example.org/play/?embed", "file:///tmp/a.b/page.html"} {
 			got, err := Read(before + s)
-			if err != nil || !bytes.Equal(got.Text, want.Text) || got.Tick != want.Tick {
+			if err != nil || !bytes.Equal(got.Text, want.Text) || got.Tick != want.Tick || got.Run != want.Run {
 				t.Errorf("%.20q at %d behind %q: %.20q at %d, %v", want.Text, want.Tick, before, got.Text, got.Tick, err)
 			}
 		}
@@ -37,7 +37,7 @@ func TestALinkGivesBackEveryByte(t *testing.T) {
 			t.Errorf("without its #: %.20q, %v", got.Text, err)
 		}
 	}
-	if n := len((Link{pause, 12}).String()); n > 700 {
+	if n := len((Link{pause, 12, ""}).String()); n > 700 {
 		t.Errorf("pause.dlk takes %d characters", n)
 	}
 }
@@ -58,7 +58,7 @@ func TestLinksOfEveryVersionCanBeRead(t *testing.T) {
 
 func TestWhatIsNoLinkIsExplained(t *testing.T) {
 	t.Parallel()
-	whole := Link{[]byte(strings.Repeat("at 0 A acquire ttl 10\nat 1 A read\n", 3)), NoTick}.String()
+	whole := Link{[]byte(strings.Repeat("at 0 A acquire ttl 10\nat 1 A read\n", 3)), NoTick, ""}.String()
 	for address, want := range map[string]string{
 		"":                                 "no link",
 		"https://example.org/":             "no link",
@@ -113,7 +113,7 @@ func TestALinkCannotFillTheMemory(t *testing.T) {
 }
 
 func FuzzRead(f *testing.F) {
-	f.Add(Link{[]byte("at 0 A acquire ttl 10\n"), 12}.String())
+	f.Add(Link{[]byte("at 0 A acquire ttl 10\n"), 12, ""}.String())
 	f.Add("#2.abc")
 	f.Fuzz(func(t *testing.T, address string) {
 		got, err := Read(address)

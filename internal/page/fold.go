@@ -28,7 +28,7 @@ func wrap(spans []Span, n int) [][]Span {
 		if k := len(line); k > 0 && line[k-1].tone == t {
 			line[k-1].text += s
 		} else {
-			line = append(line, Span{s, t})
+			line = append(line, Span{text: s, tone: t})
 		}
 		used += Width(s)
 	}
@@ -90,7 +90,7 @@ func lastWord(line []Span) (before, word []Span) {
 	cut := strings.LastIndexByte(line[k].text, ' ')
 	switch {
 	case cut > 0 && cut+1 < len(line[k].text):
-		word = []Span{{line[k].text[cut+1:], line[k].tone}}
+		word = []Span{{text: line[k].text[cut+1:], tone: line[k].tone}}
 		before = slices.Clone(line)
 		before[k].text = line[k].text[:cut]
 		return before, word

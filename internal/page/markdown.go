@@ -43,6 +43,9 @@ func inline(spans []Span) string {
 		if trimmed := strings.TrimSpace(text); trimmed != "" && (s.tone == Good || s.tone == Bad) {
 			text = strings.Replace(text, trimmed, "**"+trimmed+"**", 1)
 		}
+		if s.to != "" {
+			text = "[" + text + "](<" + strings.NewReplacer("<", "%3C", ">", "%3E", "|", "%7C", `\`, "%5C").Replace(s.to) + ">)"
+		}
 		b.WriteString(text)
 	}
 	return b.String()

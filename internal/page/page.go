@@ -96,13 +96,17 @@ func (c Cell) Width() int {
 type Span struct {
 	text string
 	tone Tone
+	to   string // an address; only Markdown leads there
 }
+
+// Link gives a span that leads to an address.
+func Link(text, address string) Span { return Span{text: Safe(text), to: Safe(address)} }
 
 // Say gives a span without a tone.
 func Say(s string) Span { return Plain.Say(s) }
 
 // Say gives a span of the tone.
-func (t Tone) Say(s string) Span { return Span{Safe(s), t} }
+func (t Tone) Say(s string) Span { return Span{text: Safe(s), tone: t} }
 
 // Width counts the columns that a span takes.
 func (s Span) Width() int { return Width(s.text) }

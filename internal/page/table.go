@@ -101,7 +101,7 @@ func (t *printer) table(g *Table) {
 	if strings.Join(g.head, "") != "" {
 		head := make([]Cell, len(g.head))
 		for i, h := range g.head {
-			head[i] = Cell{{h, Dim}}
+			head[i] = Cell{{text: h, tone: Dim}}
 		}
 		t.row(before, g, widths, head)
 	}
@@ -191,7 +191,7 @@ func (g *Table) wrappedWidth(column, n int) int {
 			need = max(need, Cell(line).Width())
 		}
 	}
-	see(Cell{{g.head[column], Dim}})
+	see(Cell{{text: g.head[column], tone: Dim}})
 	for _, row := range g.rows {
 		if column < len(row) {
 			see(row[column])
@@ -210,7 +210,7 @@ func (c Cell) wrap(n int) [][]Span {
 	blanks := len(c[0].text) - len(bare[0].text)
 	lines := wrap(bare, n-blanks)
 	for i, line := range lines {
-		lines[i] = append([]Span{{strings.Repeat(" ", blanks), Plain}}, line...)
+		lines[i] = append([]Span{{text: strings.Repeat(" ", blanks)}}, line...)
 	}
 	return lines
 }
@@ -241,13 +241,13 @@ func (t *printer) row(before string, g *Table, widths []int, cells []Cell) {
 			for _, s := range part {
 				blanks -= Width(s.text)
 			}
-			pad := Span{strings.Repeat(" ", max(blanks, 0)), Plain}
+			pad := Span{text: strings.Repeat(" ", max(blanks, 0))}
 			if g.column[i] == right {
 				line = append(append(line, pad), part...)
 			} else {
 				line = append(append(line, part...), pad)
 			}
-			line = append(line, Span{strings.Repeat(" ", Gap), Plain})
+			line = append(line, Span{text: strings.Repeat(" ", Gap)})
 		}
 		t.line(before, line)
 	}

@@ -67,7 +67,7 @@ func (r *Result) Refuse(o Outcome, why string) {
 // Test judges a parsed script with the given text. Recording says that the transcript is to become the golden.
 func (r *Result) Test(ctx context.Context, script *dsl.Script, ds dsl.Diagnostics, text []byte, recording bool) {
 	st, all := prepare(script, ds)
-	r.Diagnostics = report.FaultsOf(all)
+	r.Diagnostics, r.Source = report.FaultsOf(all), text
 	if st == nil {
 		var b bytes.Buffer
 		err := report.Diagnostics(&b, all, map[string][]byte{r.File: text}, page.Terminal{Width: PageWidth})
@@ -176,7 +176,7 @@ func outcomeOf(err error) Outcome {
 
 // render runs a study and prints its transcript as goldens hold it.
 func render(ctx context.Context, st *study.Study) (golden.Rendering, *study.File, error) {
-	file, err := st.Do(ctx, study.Options{Jobs: 1})
+	file, err := st.Do(ctx, study.Options{Jobs: 1, Decide: true})
 	if err != nil {
 		return golden.Rendering{}, nil, err
 	}

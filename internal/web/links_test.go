@@ -16,7 +16,7 @@ func TestLinksAreAlike(t *testing.T) {
 	texts := []string{"", "at 0 A read\n", "\ufeff# Ärger\r\n\"日本\" 🔒", strings.Repeat("at 0 A acquire ttl 10\n", 2000), First().Text}
 	var links []string
 	for i, text := range texts {
-		links = append(links, link.Link{Text: []byte(text), Tick: int64(i) - 1}.String())
+		links = append(links, link.Link{Text: []byte(text), Tick: int64(i) - 1, Run: "ä & b?"}.String())
 	}
 	asked, err := json.Marshal(map[string]any{"texts": texts, "links": links})
 	if err != nil {
@@ -27,7 +27,7 @@ func TestLinksAreAlike(t *testing.T) {
 		const source = readFileSync('playground/sharing.js', 'utf8');
 		const {fromLink, linkOf} = await import('data:text/javascript,' + encodeURIComponent(source));
 		const {texts, links} = JSON.parse(readFileSync(0, 'utf8'));
-		console.log(JSON.stringify({links: await Promise.all(texts.map((text, i) => linkOf(text, i - 1))), read: await Promise.all(links.map(fromLink))}));`)
+		console.log(JSON.stringify({links: await Promise.all(texts.map((text, i) => linkOf(text, {tick: i - 1, run: 'ä & b?'}))), read: await Promise.all(links.map(fromLink))}));`)
 	node.Stdin = strings.NewReader(string(asked))
 	out, err := node.Output()
 	if err != nil {
@@ -36,8 +36,8 @@ func TestLinksAreAlike(t *testing.T) {
 	var got struct {
 		Links []string
 		Read  []struct {
-			Text string
-			Tick *int64
+			Text, Run string
+			Tick      *int64
 		}
 	}
 	if err := json.Unmarshal(out, &got); err != nil {
@@ -45,11 +45,11 @@ func TestLinksAreAlike(t *testing.T) {
 	}
 	for i, text := range texts {
 		l, err := link.Read(got.Links[i])
-		if err != nil || string(l.Text) != text || l.Tick != int64(i)-1 {
+		if err != nil || string(l.Text) != text || l.Run != "ä & b?" || l.Tick != int64(i)-1 {
 			t.Errorf("dlock reads the page's link of %.40q as %.40q at %d: %v", text, l.Text, l.Tick, err)
 		}
 		read := got.Read[i]
-		if read.Text != text || (read.Tick == nil) != (i == 0) || i > 0 && *read.Tick != int64(i)-1 {
+		if read.Text != text || read.Run != l.Run || (read.Tick == nil) != (i == 0) || i > 0 && *read.Tick != int64(i)-1 {
 			t.Errorf("the page reads the link of %.40q as %.40q at %v", text, read.Text, read.Tick)
 		}
 	}

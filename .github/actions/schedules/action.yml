@@ -7,6 +7,9 @@ inputs:
   junit:
     description: Also write the result as JUnit XML to this file
     default: ""
+  site:
+    description: The address of a playground, to which the summary links each failure
+    default: ""
 runs:
   using: composite
   steps:
@@ -19,3 +22,4 @@ runs:
       env:
         SCHEDULES: ${{ inputs.path }}
         JUNIT: ${{ inputs.junit }}
+        SITE: ${{ inputs.site }}

@@ -61,7 +61,7 @@ func TestFormats(t *testing.T) {
 		"junit.xml":       func(w io.Writer) error { return JUnit(w, r) },
 		"result.tap":      func(w io.Writer) error { return TAP(w, r) },
 		"annotations.txt": func(w io.Writer) error { return Annotations(w, r, func(name string) string { return "sub/" + name }) },
-		"summary.md":      func(w io.Writer) error { return Summary(w, r) },
+		"summary.md":      func(w io.Writer) error { return Summary(w, r, "") },
 	} {
 		t.Run(name, func(t *testing.T) {
 			var b bytes.Buffer

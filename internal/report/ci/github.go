@@ -7,7 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"dlock/internal/link"
 	"dlock/internal/page"
+	"dlock/internal/report"
 )
 
 // Annotations writes GitHub's workflow commands, which mark the lines of the scripts that fail. Path says how a file is called from
@@ -41,12 +43,15 @@ func property(text string) string {
 
 // Limits of the summary, of which GitHub takes 1 MiB.
 const (
-	mostRows = 500
-	maxCell  = 200 // characters
+	mostRows  = 500
+	maxCell   = 200 // characters
+	mostLinks = 40
+	maxLink   = 8000 // characters
 )
 
-// Summary writes the result as Markdown for the page of a workflow's run. What fails comes first. It returns the first error of w.
-func Summary(w io.Writer, r *Results) error {
+// Summary writes the result as Markdown for the page of a workflow's run. What fails comes first. With the address of a playground, a
+// failure has a link to its moment there. It returns the first error of w.
+func Summary(w io.Writer, r *Results, site string) error {
 	var bad, good [][]page.Span
 	r.each(func(name string, points []point) {
 		row := []page.Span{short(name), page.Say(fmt.Sprintf("0 of %d", len(points)))}
@@ -62,6 +67,9 @@ func Summary(w io.Writer, r *Results) error {
 				row[0] = short(fmt.Sprintf("%s, line %d", name, p.line))
 			}
 			row = append(row, short(p.name), short(p.says))
+			if site != "" && len(bad) < mostLinks {
+				row = append(row, r.moment(site, name, &p))
+			}
 		}
 		if broken == 0 {
 			good = append(good, row)
@@ -77,7 +85,7 @@ func Summary(w io.Writer, r *Results) error {
 	} else {
 		p.Section(page.Say(fmt.Sprintf("dlock: none of %d files fails", total)))
 	}
-	table := p.Table("file", "fail", "the first that fails", "why")
+	table := p.Table("file", "fail", "the first that fails", "why", "")
 	all := slices.Concat(bad, good)
 	for _, row := range all[:min(len(all), mostRows)] {
 		table.Row(row...)
@@ -86,6 +94,22 @@ func Summary(w io.Writer, r *Results) error {
 		p.Para(page.Say(fmt.Sprintf("and %d more", more)))
 	}
 	return p.Markdown(w)
+}
+
+// moment leads to where a point of a script fails. A document has no link, nor has a script that is too long for one.
+func (r *Results) moment(site, name string, p *point) page.Span {
+	i := slices.IndexFunc(r.Files, func(f report.Tested) bool { return f.File == name })
+	if i < 0 || r.Files[i].Source == nil {
+		return page.Span{}
+	}
+	to, says := link.Link{Text: r.Files[i].Source, Tick: link.NoTick, Run: p.run}, "open"
+	if p.tick != nil {
+		to.Tick, says = *p.tick, fmt.Sprintf("open at tick %d", *p.tick)
+	}
+	if address := site + to.String(); len(address) <= maxLink {
+		return page.Link(says, address)
+	}
+	return page.Span{}
 }
 
 func short(text string) page.Span { return page.Say(page.Shorten(page.Safe(oneLine(text)), maxCell)) }

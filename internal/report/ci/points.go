@@ -41,6 +41,8 @@ type point struct {
 	line  int    // of the script; 0 if no line has it
 	says  string // why it does not hold, in one line
 	more  string // what proves it, in several lines
+	run   string // in which it fails
+	tick  *int64 // at which; nil if no single event decides
 }
 
 // points lists what was tested of a script, in the order of the file.
@@ -65,7 +67,7 @@ func points(f *report.Tested) []point {
 		for _, c := range r.Claims {
 			p := point{name: claimName(r, c.Text), line: c.Line}
 			if !c.OK {
-				p.state, p.says = fails, c.Why
+				p.state, p.says, p.run, p.tick = fails, c.Why, r.Name, c.T
 			}
 			all = append(all, p)
 		}
@@ -95,6 +97,9 @@ func goldenPoint(f *report.Tested, failing bool) point {
 	case d != nil:
 		p.state, p.line, p.says = fails, d.Line, d.Says
 		p.more = "golden  " + d.Want + "\nnow     " + d.Got + "\n"
+		if d.Line > 0 {
+			p.run, p.tick = d.Run, &d.T
+		}
 	}
 	return p
 }

@@ -27,18 +27,18 @@ export function offerExamples(groups, onChoose) {
 }
 
 /** Makes links that hold the text, and perhaps the tick that is shown. */
-export function offerLink(textNow, tickNow) {
+export function offerLink(textNow, momentNow) {
   const dialog = dialogOf('sharing');
   byId('own').hidden = !/^(localhost|127\.|\[::1\])/.test(location.hostname) && location.protocol !== 'file:';
   const area = dialog.querySelector('textarea'), copy = dialog.querySelector('.copy'), moment = dialog.querySelector('input');
   const write = async () => {
-    area.value = location.href.replace(/#.*/, '') + await linkOf(textNow(), moment.checked ? tickNow() : -1);
+    area.value = location.href.replace(/#.*/, '') + await linkOf(textNow(), moment.checked ? momentNow() : {});
     copy.textContent = 'Copy';
     area.select();
   };
   byId('share').addEventListener('click', async () => {
     moment.checked = false;
-    dialog.querySelector('label span').textContent = `Open it at tick ${tickNow()}`;
+    dialog.querySelector('label span').textContent = `Open it at tick ${momentNow().tick}`;
     dialog.showModal();
     await write();
   });

@@ -12,10 +12,10 @@ const wishes = new URLSearchParams(location.search);
 const embedded = wishes.has('embed'), asks = wishes.has('ask');
 
 class Playground {
-  /** @param {string} text @param {number} [tick] the moment to begin at */
-  constructor(text, tick) {
+  /** @param {string} text @param {{tick?: number, run?: string}} [moment] where to begin */
+  constructor(text, moment) {
     [this.live, this.search] = engines();
-    this.tick = tick;
+    this.moment = moment;
     this.editor = edit(byId('editor'), {text, vocabulary: data.vocabulary, nonce: data.nonce, onChange: () => this.changed(), onFormat: () => this.format()});
     this.sliders = new Sliders((number, value) => {
       const from = placeOf(this.editor.view.state.doc, number.line, number.column);
@@ -36,10 +36,10 @@ class Playground {
   }
 
   /** Begins with another text. */
-  open(text, tick) {
+  open(text, moment) {
     this.editor.open(text);
     this.viewer = undefined;
-    this.tick = tick;
+    this.moment = moment;
     this.run();
   }
 
@@ -85,16 +85,17 @@ class Playground {
       this.viewer.update(show);
     } else {
       this.viewer = mount(byId('viewer'), show, {source: false, embed: embedded, ask: asks, onMove: (step, name) => this.moved(step, name)});
-      const step = this.tick === undefined ? -1 : run.steps.findLastIndex((s) => s.t <= this.tick);
-      if (step >= 0) this.viewer.go(run.name, step);
+      const first = show.runs.find((r) => r.name === this.moment?.run) ?? run;
+      const step = first.steps.findLastIndex((s) => s.t <= this.moment?.tick);
+      if (step >= 0 || first !== run) this.viewer.go(first.name, step >= 0 ? step : first.open);
     }
-    this.tick = undefined;
+    this.moment = undefined;
   }
 
   moved(at, name) {
     const run = this.shown.runs.find((r) => r.name === name);
     const step = run?.steps[at];
-    this.now = step?.t ?? 0;
+    this.now = {tick: step?.t ?? 0, run: run === this.shown.runs[0] ? '' : name};
     this.editor.point(step?.line ?? 0);
     const asked = Boolean(byId('viewer').querySelector('.ask[aria-pressed=true]'));
     if (run === this.told && asked === this.asked) return;
@@ -197,21 +198,21 @@ function follow(playground) {
 
 async function begin() {
   document.body.classList.toggle('embed', embedded);
-  let first = {text: data.file?.text ?? data.examples[0].files[0].text, tick: undefined};
+  let first = {text: data.file?.text ?? data.examples[0].files[0].text};
   try {
     first = await fromLink(location.hash) ?? first;
   } catch (error) {
     notice(error.message, 'Close');
   }
   const draft = lastDraft();
-  const playground = new Playground(first.text, first.tick);
+  const playground = new Playground(first.text, first);
   if (draft && draft !== first.text && !embedded) notice('You wrote something here before.', 'Bring it back', () => playground.open(draft));
   if (data.file) follow(playground);
   offerExamples(data.examples, (file) => playground.open(file.text));
-  offerLink(() => playground.editor.text, () => playground.now ?? 0);
+  offerLink(() => playground.editor.text, () => playground.now ?? {tick: 0});
   addEventListener('hashchange', async () => {
     const linked = await fromLink(location.hash).catch((error) => notice(error.message, 'Close'));
-    if (linked) playground.open(linked.text, linked.tick);
+    if (linked) playground.open(linked.text, linked);
   });
 }
 

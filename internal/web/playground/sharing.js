@@ -4,12 +4,13 @@
 /** How many bytes a text may have, as in a file. */
 const maxText = 1 << 20;
 
-/** Packs a text into a link, from its # on. */
-export async function linkOf(/** @type {string} */ text, /** @type {number} */ tick = -1) {
+const lettersOf = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
+const bytesOf = (letters) => Uint8Array.from(atob(letters.replaceAll('-', '+').replaceAll('_', '/')), (c) => c.charCodeAt(0));
+
+/** Packs a text into a link, from its # on. The link may lead to a tick, and to a run other than the first. */
+export async function linkOf(/** @type {string} */ text, {tick = -1, run = ''} = {}) {
   const packed = await new Response(new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer();
-  let letters = '';
-  for (const byte of new Uint8Array(packed)) letters += String.fromCharCode(byte);
-  return '#1.' + btoa(letters).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '') + (tick >= 0 ? '&t=' + tick : '');
+  return '#1.' + lettersOf(new Uint8Array(packed)) + (tick >= 0 ? '&t=' + tick : '') + (run ? '&run=' + lettersOf(new TextEncoder().encode(run)) : '');
 }
 
 /** Reads the part of an address from its # on; undefined if it holds no text. It never unpacks more than a file may have. */
@@ -20,8 +21,7 @@ export async function fromLink(/** @type {string} */ hash) {
   const damaged = new Error('This link is damaged or not whole. Copy it again.');
   if (letters.length > 2 * maxText) throw damaged;
   try {
-    const packed = Uint8Array.from(atob(letters.replaceAll('-', '+').replaceAll('_', '/')), (c) => c.charCodeAt(0));
-    const reader = new Blob([packed]).stream().pipeThrough(new DecompressionStream('deflate-raw')).getReader();
+    const reader = new Blob([bytesOf(letters)]).stream().pipeThrough(new DecompressionStream('deflate-raw')).getReader();
     const parts = [];
     let size = 0;
     for (let next = await reader.read(); !next.done; next = await reader.read()) {
@@ -29,9 +29,9 @@ export async function fromLink(/** @type {string} */ hash) {
       if (size > maxText) throw damaged;
       parts.push(next.value);
     }
-    const tick = /&t=(\d+)(&|$)/.exec(extras);
+    const tick = /&t=(\d+)(&|$)/.exec(extras), run = /&run=([\w-]+)/.exec(extras);
     const text = new TextDecoder('utf-8', {ignoreBOM: true}).decode(await new Blob(parts).arrayBuffer()); // byte for byte
-    return {text, tick: tick ? Number(tick[1]) : undefined};
+    return {text, tick: tick ? Number(tick[1]) : undefined, run: run ? new TextDecoder().decode(bytesOf(run[1])) : undefined};
   } catch {
     throw damaged;
   }

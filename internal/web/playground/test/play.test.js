@@ -70,20 +70,22 @@ coreTest('the text is tidied', on('', {}, async (page) => {
   await page.waitForFunction(() => /read {2}# looks/.test(/** @type {any} */ (document.querySelector('.cm-content')).innerText));
 }));
 
-pageTest('a link holds the text and a tick', on('', {}, async (page, context) => {
+pageTest('a link holds the text, a run and a tick', on('', {}, async (page, context) => {
   await to(page, 9);
   await press(page, 'Backspace');
   await page.keyboard.type('5');
   await shows(page, '.verdict', /A wrote late at 17/);
+  await page.click('.tabs button:nth-child(2)');
   await page.evaluate(() => /** @type {HTMLElement} */ (document.activeElement).blur());
   await press(page, 'Home', 'n');
   await page.click('#share');
   await page.click('#sharing input');
-  await page.waitForFunction(() => /&t=1$/.test(document.querySelector('textarea').value));
+  await page.waitForFunction(() => /&t=1&run=/.test(document.querySelector('textarea').value));
   await page.screenshot({path: shot('share')});
   const link = await page.$eval('textarea', (e) => e.value);
   const {page: other} = await open(/** @type {any} */ (context), link);
   await shows(other, '.place', /tick 1$/);
+  assert.equal(await textOf(other, '.tabs [aria-pressed=true]'), 'fenced');
   assert.match(await textIn(other), /let stall {3}= 15/);
   // What was written comes back only when somebody asks for it.
   const {page: again} = await open(/** @type {any} */ (context), address);

@@ -1,0 +1,31 @@
+package enclosure
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestAnEnclosureComesBack(t *testing.T) {
+	for _, text := range []string{"", "at 0 A read", "\n\t  | ! \"", "# \x1b[31m\u202e\xff", heading, "a\rb", "ä 日本"} {
+		want := &Enclosure{File: text, Width: 60, Run: text, Set: []string{text, "a=1"}, Quiet: text == "", Full: text != "", Source: text + "\n#\n"}
+		written := want.String()
+		if strings.ContainsAny(written, "\x1b\r\u202e") {
+			t.Errorf("%q can act on a terminal", written)
+		}
+		copied := "\ufeff" + strings.ReplaceAll(heading+"\n\x1b[1mtwo\x1b[0m\n"+written+"\n", "\n", " \r\n")
+		lines, got, err := Read(copied)
+		if err != nil || !reflect.DeepEqual(got, want) || !slices.Equal(lines, []string{heading, "two"}) {
+			t.Errorf("%q comes back as %q, %+v, %v", text, lines, got, err)
+		}
+	}
+}
+
+func TestADamagedLineIsNamed(t *testing.T) {
+	for _, line := range []string{"width wide", "file job.dlk", `! "open`, "quiet please", "The lock is fine."} {
+		if _, _, err := Read("title\n" + heading + "\n  " + line); err == nil || !strings.HasPrefix(err.Error(), "line 3 ") {
+			t.Errorf("%q: %v", line, err)
+		}
+	}
+}
