@@ -29,7 +29,7 @@ var looks = map[string]look{
 	"after a verb": {"keyword.other.suffix", "dlkSuffix", "Keyword", "keyword"},
 	"outcomes":     {"constant.language.outcome", "dlkOutcome", "Constant", "constant"},
 	"settings":     {"support.type.setting", "dlkSetting", "Type", "type"},
-	"laws":         {"entity.name.type.law", "dlkLaw", "Special", "attribute"},
+	"laws":         {"entity.name.type.law", "dlkLaw", "Special", "type.builtin"},
 	"claims":       {"keyword.other.claim", "dlkClaim", "Keyword", "keyword"},
 	"others":       {"keyword.other.word", "dlkWord", "Keyword", "keyword"},
 	"comment":      {"comment.line.number-sign", "dlkComment", "Comment", "comment"},

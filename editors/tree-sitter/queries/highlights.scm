@@ -3,10 +3,10 @@
 (text) @string
 (number) @constant.numeric
 ((word) @variable.builtin (#match? @variable.builtin "^s[0-9]+$"))
-((word) @attribute (#any-of? @attribute "double-hold" "double-belief" "stale-write" "lost-update" "unlocked-write" "done-twice" "token-regress" "refused-holder"))
+((word) @type.builtin (#any-of? @type.builtin "double-hold" "double-belief" "stale-write" "lost-update" "unlocked-write" "done-twice" "token-regress" "refused-holder"))
 ((word) @type (#any-of? @type "fence-at" "lock-delay" "owner-check" "queue-grace"))
 ((word) @keyword (#any-of? @keyword "caller-ttl"))
-((word) @attribute (#any-of? @attribute "overlap" "unfair" "starvation" "deadlock" "orphan"))
+((word) @type.builtin (#any-of? @type.builtin "overlap" "unfair" "starvation" "deadlock" "orphan"))
 ((word) @function (#any-of? @function "acquire" "renew" "release" "read" "append" "write" "do" "check" "notice" "assume" "pause" "crash" "watchdog" "connect" "keepalive" "disconnect" "restart" "clock" "revoke" "forget" "cut" "heal"))
 ((word) @keyword (#any-of? @keyword "ttl" "on" "rate" "retry" "shared" "afresh" "wait" "steal" "give" "up" "as" "recreate" "if" "guard" "arrives" "reply"))
 ((word) @constant (#any-of? @constant "granted" "denied" "renewed" "lost" "released" "expired" "taken" "accepted" "rejected" "yes" "no" "unheard" "skipped" "heard" "done" "connected"))
