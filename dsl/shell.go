@@ -2,6 +2,7 @@ package dsl
 
 import (
 	"fmt"
+	"path/filepath"
 	"strconv"
 	"strings"
 )
@@ -38,5 +39,5 @@ func ShellFile(name string) string {
 	if len(name) > 1 && name[0] == '-' {
 		name = "./" + name
 	}
-	return ShellWord(name)
+	return ShellWord(filepath.ToSlash(name))
 }

@@ -11,6 +11,7 @@ import (
 	"io/fs"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"runtime/debug"
 	"slices"
 	"strconv"
@@ -175,7 +176,7 @@ func (a *app) fail(err error) {
 func message(err error) string {
 	var p *fs.PathError
 	if errors.As(err, &p) && errors.Is(err, p) && err.Error() == p.Error() {
-		return fmt.Sprintf("%s: %v", shown(p.Path), p.Err)
+		return fmt.Sprintf("%s: %v", shown(p.Path), cause(p))
 	}
 	return err.Error()
 }
@@ -188,8 +189,9 @@ func (a *app) blame(fault any, stack []byte) {
 		"Please report it together with the script and this command line.\n\n%s", printable(fmt.Sprint(fault)), stack)
 }
 
-// shown gives a name from outside as it may be printed: control characters are spelled out.
+// shown gives a name from outside as it may be printed: control characters are spelled out, and a path has slashes on every system.
 func shown(name string) string {
+	name = filepath.ToSlash(name)
 	if q := strconv.Quote(name); strings.Contains(q, `\`) {
 		return q[1 : len(q)-1]
 	}

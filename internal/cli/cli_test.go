@@ -8,11 +8,14 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
+
+	"dlock/internal/effort"
 )
 
 // invoke runs a command line in the working directory.
@@ -98,6 +101,7 @@ type failing struct{ err error }
 func (f failing) Write([]byte) (int, error) { return 0, f.err }
 
 func TestWalk(t *testing.T) {
+	effort.Unix(t, "symbolic links")
 	t.Chdir(t.TempDir())
 	for _, name := range []string{"s/b.dlk", "s/a.dlk", "s/sub/c.dlk", "s/.hidden/x.dlk", "s/node_modules/x.dlk", "s/.x.dlk", "s/note.txt", "s/named.dlk/d.dlk", "s/X.DLK", "s/.Y.DLK"} {
 		put(t, name, "")
@@ -117,6 +121,15 @@ func TestWalk(t *testing.T) {
 	}
 	if len(passed) != 1 || filepath.ToSlash(passed[0]) != "s/X.DLK" {
 		t.Errorf("walk passes over %q", passed)
+	}
+}
+
+func TestFilesHaveOneOrderAndOneSpellingOnEverySystem(t *testing.T) {
+	t.Chdir(t.TempDir())
+	put(t, "s/a2.dlk", "at  0 A read\n")
+	put(t, "s/a/b.dlk", "at  0 A read\n")
+	if _, out, _ := invoke(t, "fmt", "--check", "s"); out != "s/a/b.dlk\ns/a2.dlk\n" {
+		t.Errorf("got %q", out)
 	}
 }
 
@@ -218,7 +231,11 @@ func TestTargetsAreCheckedBeforeTheWork(t *testing.T) {
 	put(t, "f.dlk", openStall)
 	put(t, "part.json", "{}")
 	put(t, "folder/x", "")
-	if err := os.Symlink("f.dlk", "link.dlk"); err != nil {
+	link := os.Symlink
+	if runtime.GOOS == "windows" {
+		link = os.Link // every user may make these
+	}
+	if err := link("f.dlk", "link.dlk"); err != nil {
 		t.Fatal(err)
 	}
 	tests := []struct{ args, say string }{

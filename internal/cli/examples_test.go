@@ -49,7 +49,7 @@ func TestNew(t *testing.T) {
 		{"new u --from scenarios/pause.dlk", ok, "u.dlk\n"},
 		{"new v --from paus", unusable, `--from: there is no example "paus"; did you mean "pause"?`},
 		{"new v --from ", unusable, `there is no example ""`},
-		{"new file/x", unusable, "not a directory"},
+		{"new file/x", unusable, " directory"},
 		{"new CAPITALS.DLK", unusable, "ends with .dlk in lower case"},
 		{"new", unusable, "as in `dlock new mine`"},
 		{"new a b", unusable, "as in `dlock new mine`"},

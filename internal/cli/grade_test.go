@@ -8,12 +8,15 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"dlock/internal/effort"
 )
 
 const gradedBy = "at 0 A acquire ttl 9\nat 1 A append \"A\"\nexpect final \"A\"\nexpect at 1 A accepted\n"
 
 // Whatever somebody hands in is one row, and everybody else is graded.
 func TestNoAnswerStopsTheOthers(t *testing.T) {
+	effort.Unix(t, "symbolic links, and control characters in names")
 	t.Chdir(t.TempDir())
 	put(t, "key.dlk", gradedBy)
 	put(t, "in/key.dlk", gradedBy)
@@ -31,7 +34,7 @@ func TestNoAnswerStopsTheOthers(t *testing.T) {
 	}
 	for name, target := range map[string]string{"loop": ".", "copy.dlk": "zoe/answer.dlk", "endless.dlk": "/dev/zero"} {
 		if err := os.Symlink(target, filepath.Join("in", name)); err != nil {
-			t.Skip("this system has no links: ", err)
+			t.Fatal(err)
 		}
 	}
 	want := [][]string{

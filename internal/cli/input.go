@@ -243,8 +243,10 @@ func walk(root string, most int) (names, passed []string, err error) {
 	if seen > most {
 		return nil, nil, fmt.Errorf("%s: more than %s files and folders are below it; name a smaller folder", shown(root), study.Grouped(big.NewInt(int64(most))))
 	}
-	slices.Sort(names)
-	slices.Sort(passed)
+	// A backslash sorts after digits and capitals, and a slash before them.
+	bySlashes := func(a, b string) int { return strings.Compare(filepath.ToSlash(a), filepath.ToSlash(b)) }
+	slices.SortFunc(names, bySlashes)
+	slices.SortFunc(passed, bySlashes)
 	return names, passed, errors.Join(errs...)
 }
 

@@ -146,14 +146,22 @@ func creatable(path string) error {
 	}
 }
 
-// cause takes the name of a file off an error of the operating system.
+// cause takes the name of a file off an error of the operating system. A missing file has the same words on every system.
 func cause(err error) error {
 	var p *fs.PathError
-	if errors.As(err, &p) {
-		return p.Err
+	switch {
+	case !errors.As(err, &p):
+		return err
+	case errors.Is(err, fs.ErrNotExist):
+		return missingError{}
 	}
-	return err
+	return p.Err
 }
+
+type missingError struct{}
+
+func (missingError) Error() string { return "no such file or directory" }
+func (missingError) Unwrap() error { return fs.ErrNotExist }
 
 // write replaces and removes files, all or none.
 func (a *app) write(set []disk.File, remove []string) error {

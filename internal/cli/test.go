@@ -242,7 +242,9 @@ func findOrphans(layout golden.Layout, args []string, goldens map[string]string)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, orphans...)
+		for _, o := range orphans {
+			all = append(all, filepath.ToSlash(o))
+		}
 	}
 	slices.Sort(all)
 	return slices.Compact(all), nil

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"dlock/internal/effort"
 )
 
 // writerEnv names the folder in which this binary, run again, writes until it is killed.
@@ -57,6 +59,7 @@ func writeForEver(dir string) {
 // A process that replaces files without end is killed again and again. Meanwhile and afterwards each file is the old one
 // or the new one, whole, and the next write leaves nothing else in the folder.
 func TestAKilledWriterLosesNothing(t *testing.T) {
+	effort.Unix(t, "signals")
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"dlock/internal/effort"
 )
 
 func write(t *testing.T, name, text string) {
@@ -43,15 +45,26 @@ func TestReplaceWritesAll(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "a.txt", "old")
 	write(t, "gone.txt", "x")
+	files := []File{{"a.txt", []byte("new")}, {"deep/er/b.txt", []byte("b")}}
+	if _, err := Replace(files, []string{"gone.txt"}); err != nil {
+		t.Fatal(err)
+	}
+	if got, want := tree(t), "a.txt=new deep/er/b.txt=b "; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestReplaceWritesThroughALink(t *testing.T) {
+	effort.Unix(t, "symbolic links")
+	t.Chdir(t.TempDir())
 	write(t, "real/r.txt", "old")
 	if err := os.Symlink("real/r.txt", "link.txt"); err != nil {
 		t.Fatal(err)
 	}
-	files := []File{{"a.txt", []byte("new")}, {"deep/er/b.txt", []byte("b")}, {"link.txt", []byte("new")}}
-	if _, err := Replace(files, []string{"gone.txt"}); err != nil {
+	if _, err := Replace([]File{{"link.txt", []byte("new")}}, nil); err != nil {
 		t.Fatal(err)
 	}
-	if got, want := tree(t), "a.txt=new deep/er/b.txt=b link.txt=new real/r.txt=new "; got != want {
+	if got, want := tree(t), "link.txt=new real/r.txt=new "; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -85,6 +98,7 @@ func TestReplaceWritesNothingIfOneFails(t *testing.T) {
 }
 
 func TestReplaceKeepsPermissions(t *testing.T) {
+	effort.Unix(t, "modes of files")
 	t.Chdir(t.TempDir())
 	write(t, "a.txt", "old")
 	for _, mode := range []fs.FileMode{0o600, 0o664, 0o755} {
@@ -125,6 +139,7 @@ func TestCreateTakesNoNameThatIsTaken(t *testing.T) {
 	if _, err := Create("a.txt", []byte("second")); !errors.Is(err, fs.ErrExist) {
 		t.Errorf("a name that is taken: %v", err)
 	}
+	effort.Unix(t, "symbolic links")
 	if err := os.Symlink("nowhere", "link"); err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 )
@@ -47,6 +48,14 @@ func Node(t *testing.T, dir string) string {
 		missing(t, "`npm ci` was not run in "+dir)
 	}
 	return Program(t, "node")
+}
+
+// Unix skips the rest of a test on Windows. What it needs is a thing that Windows lacks, or grants only to some users.
+func Unix(t *testing.T, needs string) {
+	t.Helper()
+	if runtime.GOOS == "windows" {
+		t.Skipf("NOT RUN on Windows: it needs %s", needs)
+	}
 }
 
 func missing(t *testing.T, what string) {

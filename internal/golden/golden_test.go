@@ -339,11 +339,11 @@ func TestOrphans(t *testing.T) {
 		here := map[string]string{}
 		for g, s := range known {
 			if tt.root == "." || strings.HasPrefix(s, tt.root) {
-				here[g] = s
+				here[filepath.FromSlash(g)] = filepath.FromSlash(s)
 			}
 		}
 		got, err := Layout{}.Orphans(tt.root, here)
-		if err != nil || !slices.Equal(got, tt.want) {
+		if err != nil || !samePaths(got, tt.want) {
 			t.Errorf("Orphans(%q) = %q, %v, want %q", tt.root, got, err, tt.want)
 		}
 	}
@@ -357,14 +357,18 @@ func TestAGoldenWithAScriptIsNoOrphan(t *testing.T) {
 		write(t, name, "")
 	}
 	got, err := Layout{}.Orphans("scenarios", nil)
-	if want := []string{"golden/gone.txt", "golden/sub/job.txt"}; err != nil || !slices.Equal(got, want) {
+	if want := []string{"golden/gone.txt", "golden/sub/job.txt"}; err != nil || !samePaths(got, want) {
 		t.Errorf("Orphans = %q, %v, want %q", got, err, want)
 	}
 	write(t, "scenarios/job.dlk", "")
 	t.Chdir("scenarios")
-	if got, want := (Layout{}).Owners("../golden/job.txt"), []string{"../scenarios/job.dlk", "../job.dlk"}; !slices.Equal(got, want) {
+	if got, want := (Layout{}).Owners(filepath.FromSlash("../golden/job.txt")), []string{"../scenarios/job.dlk", "../job.dlk"}; !samePaths(got, want) {
 		t.Errorf("Owners = %q, want %q", got, want)
 	}
+}
+
+func samePaths(got, want []string) bool {
+	return slices.EqualFunc(got, want, func(g, w string) bool { return filepath.ToSlash(g) == w })
 }
 
 func write(t *testing.T, name, text string) {
