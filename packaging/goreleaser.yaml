@@ -8,7 +8,7 @@ builds:
   - main: ./cmd/dlock
     binary: dlock
     env: [CGO_ENABLED=0]
-    flags: [-trimpath]
+    flags: [-trimpath, -buildvcs=true] # `dlock version` has the tag from Git, whatever GOFLAGS says
     ldflags: ["-s -w"]
     mod_timestamp: "{{ .CommitTimestamp }}"
     goos: [linux, darwin, windows]
