@@ -156,7 +156,6 @@ func TestColoursAreFresh(t *testing.T) {
 		"vscode/syntaxes/dlk.tmLanguage.json": textMate(t),
 		"vim/syntax/dlk.vim":                  vim(),
 		"tree-sitter/queries/highlights.scm":  highlights(),
-		"zed/languages/dlk/highlights.scm":    highlights(),
 	} {
 		path := filepath.FromSlash(name)
 		if *update {

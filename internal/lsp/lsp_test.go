@@ -16,6 +16,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"dlock/internal/effort"
 )
 
 var update = flag.Bool("update", false, "write the recorded session anew")
@@ -284,14 +286,33 @@ func FuzzServer(f *testing.F) {
 	})
 }
 
-func BenchmarkKeystroke(b *testing.B) {
+// keystroke gives what the server does after a key in a file of 1,000 lines.
+func keystroke() func() {
 	var text strings.Builder
-	for i := range 1000 {
-		fmt.Fprintf(&text, "at %d A read\n", i)
+	for i := range 200 { // of five lines each
+		fmt.Fprintf(&text, "at %d C%d acquire ttl 10 retry every 1 {\n  +1  read\n  +2  append \"x\"\n  +3  release\n}\n", 5*i, i%7)
 	}
+	return func() { analyse(newText("a", 1, text.String())).diagnostics() }
+}
+
+// Other tests share the machine, so it is enough that one key of many has had it for itself.
+func TestAKeyIsAnsweredAtOnce(t *testing.T) {
+	effort.Slow(t, "it measures a time")
+	const budget = 50 * time.Millisecond
+	answer := keystroke()
+	for range 200 {
+		began := time.Now()
+		if answer(); time.Since(began) < budget {
+			return
+		}
+	}
+	t.Errorf("no key was answered within %v", budget)
+}
+
+func BenchmarkKeystroke(b *testing.B) {
+	answer := keystroke()
 	b.ReportAllocs()
 	for b.Loop() {
-		a := analyse(newText("a", 1, text.String()))
-		a.diagnostics()
+		answer()
 	}
 }

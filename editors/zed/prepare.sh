@@ -1,7 +1,8 @@
 #!/bin/sh
-# Writes extension.toml. Zed takes a grammar only from a commit of a Git repository, so the file names this copy and its commit.
+# Completes the extension. Zed takes a grammar only from a commit of a Git repository, so extension.toml names this copy and its commit.
 set -eu
 cd "$(dirname "$0")"
+cp ../tree-sitter/queries/highlights.scm languages/dlk/
 root=$(git rev-parse --show-toplevel)
 commit=$(git rev-parse HEAD)
 cat >extension.toml <<END
