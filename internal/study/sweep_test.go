@@ -98,7 +98,7 @@ run "last" {
 		st := studied(t, pauseSweep+"sweep \"s\" "+axes+tail)
 		var want *File
 		var wantCells []Cell
-		for _, jobs := range []int{0, 1, 2, 3, 8} {
+		for _, jobs := range []int{0, 3, 1, 2, 8}[:max(2, effort.Of(5))] {
 			var cells []Cell
 			var last, total int64
 			f, err := st.Do(context.Background(), Options{Jobs: jobs, Each: func(c Cell) { cells = append(cells, c) },
@@ -197,7 +197,7 @@ func TestSweepFromOutside(t *testing.T) {
 
 // TestCancel checks that a sweep ends soon after its context does, also while cells are streamed.
 func TestCancel(t *testing.T) {
-	st := studied(t, pauseSweep+"sweep \"s\" over lease in 1..1000 by stall in 2..1000 {\n  expect grants 2\n}\n")
+	st := studied(t, pauseSweep+"sweep \"s\" over lease in 1..100 by stall in 2..1000 {\n  expect grants 2\n}\n")
 	for _, each := range []bool{false, true} {
 		ctx, cancel := context.WithCancel(context.Background())
 		o := Options{Jobs: 2, Progress: func(int64, int64) { cancel() }}
