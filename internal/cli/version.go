@@ -27,16 +27,17 @@ func version(info *debug.BuildInfo) string {
 		vcs[s.Key] = s.Value
 	}
 	name, commit := info.Main.Version, vcs["vcs.revision"]
+	short := commit[:min(len(commit), 12)]
 	fetched := strings.HasPrefix(name, "v")
 	switch {
 	case commit == "" && fetched:
 		return name // Go names a commit that is no release by its day and its hash
 	case commit == "":
 		return unknown
-	case !fetched || strings.ContainsAny(name, "-+"):
+	case !fetched || strings.Contains(name, "+") || strings.HasSuffix(name, short): // changed since, or without a tag
 		name = nextVersion + "-dev"
 	}
-	about := "commit " + commit[:min(len(commit), 12)]
+	about := "commit " + short
 	if day, _, found := strings.Cut(vcs["vcs.time"], "T"); found {
 		about += " of " + day
 	}

@@ -28,6 +28,7 @@ func TestVersionIsTrue(t *testing.T) {
 		{built("v0.0.0-20260304050607-0123456789ab", "vcs.revision", hash, "vcs.time", time), nextVersion + "-dev (commit 0123456789ab of 2026-03-04)"},
 		{built("v1.2.3+dirty", "vcs.revision", hash, "vcs.time", time, "vcs.modified", "true"),
 			nextVersion + "-dev (commit 0123456789ab of 2026-03-04, changed since)"},
+		{built("v1.3.0-rc.1", "vcs.revision", hash), "v1.3.0-rc.1 (commit 0123456789ab)"},
 		{built("(devel)", "vcs.revision", "abc"), nextVersion + "-dev (commit abc)"},
 	}
 	for _, tt := range tests {
