@@ -32,11 +32,12 @@ Exit code 1 if a transcript differs. One that shows a failed claim is true all t
 				return errors.New("dlock verify needs a transcript that `dlock run --source` printed, or - for standard input")
 			}
 			for _, arg := range args {
-				if err := a.verify(cmd.Context(), arg); err != nil {
-					a.fail(err)
+				err := a.verify(cmd.Context(), arg)
+				if stopped := cmd.Context().Err(); stopped != nil {
+					return stopped
 				}
-				if cmd.Context().Err() != nil {
-					break
+				if err != nil {
+					a.fail(err)
 				}
 			}
 			return nil
