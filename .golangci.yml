@@ -87,7 +87,7 @@ linters:
           allow: [$gostd, github.com/fatih/color, github.com/rivo/uniseg]
         picture:
           list-mode: strict
-          files: ["**/internal/picture/*.go", "!$test"]
+          files: ["**/internal/picture/*.go", "**/internal/enclosure/*.go", "!$test"]
           allow: [$gostd, dlock/internal/page$]
         facts:
           list-mode: strict
@@ -195,7 +195,7 @@ linters:
           allow: [$gostd, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/report/run$, dlock/internal/study$, github.com/sourcegraph/jsonrpc2$]
         document:
           list-mode: strict
-          files: ["**/internal/document/*.go", "**/internal/enclosure/*.go", "!$test"]
+          files: ["**/internal/document/*.go", "!$test"]
           allow: [$gostd]
         golden:
           list-mode: strict

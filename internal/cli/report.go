@@ -95,7 +95,7 @@ func (a *app) report(ctx context.Context, found []input, over []compile.Override
 		}
 		steps := show.Of(file, s.text)
 		for _, q := range steps.Unasked() {
-			fmt.Fprintf(a.err, "%s:%d:%d: the page does not ask this: in no run does %s hear one of several answers at that tick; `dlock run` shows the ticks\n",
+			fmt.Fprintf(a.err, "%s:%d:%d: the page does not ask this: no step of %s with a choice of answers begins at that tick; `dlock run` shows the steps\n",
 				shown(s.name), q.Span.Start.Line, q.Span.Start.Col, q.Client)
 		}
 		all = append(all, web.File{Show: steps, Transcript: text.String()})

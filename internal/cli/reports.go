@@ -40,6 +40,9 @@ func (f *reportFlags) check(scripts []string) ([]testReport, error) {
 	if err := checkSite(f.site); err != nil && f.site != "" {
 		return nil, fmt.Errorf("--site: %w", err)
 	}
+	if scheme, _, _ := strings.Cut(f.site, "://"); f.site != "" && !slices.Contains([]string{"https", "http", "file"}, scheme) {
+		return nil, errors.New("--site needs a whole address, as in https://example.org/play/")
+	}
 	var all []testReport
 	var targets []target
 	for _, text := range f.reports {

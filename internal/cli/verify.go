@@ -62,11 +62,15 @@ func (a *app) verify(ctx context.Context, arg string) error {
 		a.printf("ok    %s is what its schedule prints\n", name)
 		return nil
 	}
+	a.end(refuted)
+	if more := len(saved) - len(now); more > 0 && slices.Equal(saved[more:], now) {
+		a.printf("FAIL  %s has %s above the transcript, such as a command or a warning; the rest is what its schedule prints\n", name, count(more, "line"))
+		return nil
+	}
 	at := 0
 	for at < min(len(saved), len(now)) && saved[at] == now[at] {
 		at++
 	}
-	a.end(refuted)
 	a.printf("FAIL  %s differs from what its schedule prints, first in line %d\n", name, at+1)
 	a.printf("      saved  %s\n      now    %s\n", lineOf(saved, at), lineOf(now, at))
 	a.printf("      Somebody changed it, or another version of dlock printed it.\n")

@@ -12,11 +12,12 @@ package enclosure
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"dlock/internal/page"
 )
 
 const heading = "Made of this schedule; `dlock verify` checks it"
@@ -61,9 +62,13 @@ func (e *Enclosure) String() string {
 	return b.String()
 }
 
-// Lines gives the lines of a transcript without what copying changes: colours, blanks at their ends, empty lines at the end.
+// Lines gives the lines of a transcript without what copying changes: dlock's colours, blanks at their ends, empty lines around them.
 func Lines(transcript string) []string {
-	return trimmed(regexp.MustCompile("\x1b\\[[0-9;]*m").ReplaceAllString(transcript, ""))
+	lines := trimmed(page.Unpainted(transcript))
+	for len(lines) > 0 && lines[0] == "" {
+		lines = lines[1:]
+	}
+	return lines
 }
 
 func trimmed(text string) []string {
@@ -77,55 +82,64 @@ func trimmed(text string) []string {
 // ErrNone says that a text has no enclosure.
 var ErrNone = errors.New("it carries no schedule; `dlock run --source FILE` prints a transcript that does")
 
-// Read parts a text into the Lines of its transcript and its enclosure. The error is ErrNone, or names a line that is damaged.
+// Read parts a text into the Lines of its transcript and its enclosure. The text may be indented as a whole, or stand between the fences of
+// Markdown. The error is ErrNone, or says what is damaged.
 func Read(text string) ([]string, *Enclosure, error) {
+	if strings.HasPrefix(text, "\xff\xfe") {
+		return nil, nil, errors.New("it is in UTF-16; save it as UTF-8")
+	}
 	if !strings.Contains(text, heading) {
 		return nil, nil, ErrNone
 	}
 	lines := Lines(text)
+	if last := len(lines) - 1; last > 0 && strings.TrimSpace(lines[last]) == "```" && strings.HasPrefix(lines[0], lines[last]) {
+		lines = lines[1:last]
+	}
 	for at, line := range slices.Backward(lines) { // the title of a schedule may look like the heading
-		if line != heading {
+		if strings.TrimLeft(line, " \t") != heading {
 			continue
 		}
-		e := &Enclosure{}
-		var source strings.Builder
-		for i := at + 1; i < len(lines); i++ {
-			if !e.take(lines[i], &source) {
-				return nil, nil, fmt.Errorf("line %d is no part of the schedule that the transcript carries; copy the transcript again, with nothing behind it", i+1)
-			}
+		for i := range lines {
+			lines[i] = strings.TrimPrefix(lines[i], strings.TrimSuffix(line, heading))
 		}
-		e.Source = source.String()
-		return trimmed(strings.Join(lines[:at], "\n")), e, nil
+		e, err := read(lines[at:])
+		return Lines(strings.Join(lines[:at], "\n")), e, err
 	}
 	return nil, nil, ErrNone
 }
 
-// take reads one line, and tells whether it is one of an enclosure.
-func (e *Enclosure) take(line string, source *strings.Builder) bool {
-	word, rest, _ := strings.Cut(strings.TrimLeft(line, " "), " ")
-	text, err := strconv.Unquote(rest)
-	switch word {
-	case "|":
-		source.WriteString(rest + "\n")
-		return true
-	case "!":
-		source.WriteString(text + "\n")
-	case "file":
-		e.File = text
-	case "run":
-		e.Run = text
-	case "set":
-		e.Set = append(e.Set, text)
-	case "width":
-		e.Width, err = strconv.Atoi(rest)
-	case "quiet":
-		e.Quiet = true
-		return rest == ""
-	case "full":
-		e.Full = true
-		return rest == ""
-	default:
-		return false
+// read takes only what String would write, so that no line can tell a reader something else than it tells dlock.
+func read(lines []string) (*Enclosure, error) {
+	e := &Enclosure{}
+	var source strings.Builder
+	for _, line := range lines {
+		word, rest, _ := strings.Cut(strings.TrimLeft(line, " "), " ")
+		text, _ := strconv.Unquote(rest) // what is wrong shows below
+		switch word {
+		case "|":
+			source.WriteString(rest + "\n")
+		case "!":
+			source.WriteString(text + "\n")
+		case "file":
+			e.File = text
+		case "run":
+			e.Run = text
+		case "set":
+			e.Set = append(e.Set, text)
+		case "width":
+			e.Width, _ = strconv.Atoi(rest)
+		case "quiet":
+			e.Quiet = true
+		case "full":
+			e.Full = true
+		}
 	}
-	return err == nil
+	e.Source = source.String()
+	want := Lines(e.String())
+	for i, line := range lines {
+		if i == len(want) || line != want[i] {
+			return nil, fmt.Errorf("the schedule that it carries is damaged at the line %.60q; copy the transcript again, with nothing behind it", line)
+		}
+	}
+	return e, nil
 }

@@ -14,7 +14,7 @@ func TestAnEnclosureComesBack(t *testing.T) {
 		if strings.ContainsAny(written, "\x1b\r\u202e") {
 			t.Errorf("%q can act on a terminal", written)
 		}
-		copied := "\ufeff" + strings.ReplaceAll(heading+"\n\x1b[1mtwo\x1b[0m\n"+written+"\n", "\n", " \r\n")
+		copied := "\ufeff" + strings.ReplaceAll("\n```text\n"+heading+"\n\x1b[1mtwo\x1b[22m\n"+written+"```\n", "\n", " \r\n    ")
 		lines, got, err := Read(copied)
 		if err != nil || !reflect.DeepEqual(got, want) || !slices.Equal(lines, []string{heading, "two"}) {
 			t.Errorf("%q comes back as %q, %+v, %v", text, lines, got, err)
@@ -22,10 +22,15 @@ func TestAnEnclosureComesBack(t *testing.T) {
 	}
 }
 
-func TestADamagedLineIsNamed(t *testing.T) {
-	for _, line := range []string{"width wide", "file job.dlk", `! "open`, "quiet please", "The lock is fine."} {
-		if _, _, err := Read("title\n" + heading + "\n  " + line); err == nil || !strings.HasPrefix(err.Error(), "line 3 ") {
+func TestOnlyWhatDlockWritesIsRead(t *testing.T) {
+	whole := (&Enclosure{File: "a", Width: 60, Source: "#"}).String()
+	for _, line := range []string{"width wide", `file "a"`, `set "below=1"`, `! "open`, `! "plain"`, "| \x1b[8A", "quiet please", "The lock is fine."} {
+		if _, _, err := Read(whole + "  " + line); err == nil || !strings.Contains(err.Error(), "damaged at the line") {
 			t.Errorf("%q: %v", line, err)
 		}
+	}
+	const hidden = "\x1b[8mnot \x1b[0mpaid"
+	if got := Lines(hidden); got[0] != hidden {
+		t.Errorf("a hidden word counts as %q", got)
 	}
 }

@@ -1,6 +1,10 @@
 package page
 
-import "github.com/fatih/color"
+import (
+	"strings"
+
+	"github.com/fatih/color"
+)
 
 // Codes of the 256-colour palette. Blue against orange-red is told apart by nearly everybody, and these two shades have a
 // contrast of 3.8 to 5.5 on a white and on a black background, enough for bold words, and stay above 3.5 on the usual tinted
@@ -53,4 +57,14 @@ func (p *Palette) paint(t Tone, s string) string {
 		return s
 	}
 	return p.marks[t].Sprint(s)
+}
+
+// Unpainted takes the codes of the palette out of a text. Other codes stay, since they could hide a word.
+func Unpainted(text string) string {
+	p := NewPalette(true)
+	for t := Good; t <= Dim; t++ {
+		on, off, _ := strings.Cut(p.paint(t, " "), " ")
+		text = strings.NewReplacer(on, "", off, "").Replace(text)
+	}
+	return text
 }

@@ -89,7 +89,7 @@ type TestedClaim struct {
 	Text string `json:"text"`
 	OK   bool   `json:"ok"` // it is true, and could have failed
 	Why  string `json:"why"`
-	T    *int64 `json:"t,omitempty"` // the tick of the event that makes a claim of a run fail, if a single one does
+	T    *int64 `json:"t,omitempty"` // the tick at which a claim of a run fails, if there is a single one
 }
 
 // TestedFaults is what is wrong with a script.
@@ -98,8 +98,7 @@ type TestedFaults []words.Diagnostic
 // FaultsOf makes diagnostics ready for TestJSON.
 func FaultsOf(ds dsl.Diagnostics) TestedFaults { return words.DiagnosticsJSON(ds) }
 
-// ClaimsOf gives the claims of a file by its blocks, for TestJSON. What happened in them is left behind. The file has to be
-// studied with Options.Decide.
+// ClaimsOf gives the claims of a file by its blocks, for TestJSON. What happened in them is left behind.
 func ClaimsOf(f *study.File) []TestedClaims {
 	out := []TestedClaims{}
 	for _, it := range f.Items {
@@ -126,8 +125,8 @@ func ClaimsOf(f *study.File) []TestedClaims {
 				why = "it could not have failed: " + c.Vacuous
 			}
 			block.Claims[i] = TestedClaim{Text: run.ClaimText(c), OK: run.Holds(c), Why: why}
-			if it.Run != nil && !c.OK && c.Event >= 0 {
-				block.Claims[i].T = new(int64(it.Run.Record.Events[c.Event].At.Tick))
+			if !c.OK && c.Tick != nil {
+				block.Claims[i].T = new(int64(*c.Tick))
 			}
 			if c.Expect != nil {
 				block.Claims[i].Line = c.Expect.Span.Start.Line

@@ -21,6 +21,12 @@ func decide(p *compile.Plan, r *Run) {
 		if !r.Inconclusive() {
 			r.Claims[i].Event = j.decider(&c, b.Claim(i))
 		}
+		switch event := r.Claims[i].Event; {
+		case c.expect.At != nil:
+			r.Claims[i].Tick = new(b.Claim(i).At)
+		case event != engine.None:
+			r.Claims[i].Tick = new(r.Record.Events[event].At.Tick)
+		}
 	}
 }
 

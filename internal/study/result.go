@@ -28,6 +28,8 @@ type Claim struct {
 	Got          string // what was there instead, in a few words; "" if OK
 	// Event is what decides a claim of a run, in its record, if Options.Decide asked for that; engine.None if no single event does.
 	Event int32
+	// Tick is where to look, with Options.Decide: the tick that the claim names, or else that of Event. It is nil without either.
+	Tick *engine.Tick
 	// Cells holds, for a claim of a sweep that failed, the first few cells that break it.
 	Cells []Failure
 	// Broken counts the cells in which it fails, of so many.

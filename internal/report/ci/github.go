@@ -102,7 +102,7 @@ func (r *Results) moment(site, name string, p *point) page.Span {
 	if i < 0 || r.Files[i].Source == nil {
 		return page.Span{}
 	}
-	to, says := link.Link{Text: r.Files[i].Source, Tick: link.NoTick, Run: p.run}, "open"
+	to, says := link.Link{Text: r.Files[i].Source, Tick: link.NoTick, Run: p.run}, "open the file"
 	if p.tick != nil {
 		to.Tick, says = *p.tick, fmt.Sprintf("open at tick %d", *p.tick)
 	}

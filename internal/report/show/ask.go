@@ -44,17 +44,19 @@ func ask(lines []run.Happening, steps []Step) {
 // pin puts the questions of the file at their steps, in place of derived ones, and tells which found a step. Several about one client
 // and tick take its steps there in turn.
 func pin(questions []study.Question, lines []run.Happening, steps []Step) map[*dsl.Ask]bool {
-	asked, taken := map[*dsl.Ask]bool{}, map[int]bool{}
+	asked := map[*dsl.Ask]bool{}
 	for _, q := range questions {
 		asked[q.Ask] = false
+	}
+	for _, background := range []bool{false, true} { // what a line does goes before what a watchdog does
 		for i := range lines {
 			h := &lines[i]
-			if q.Tick < h.From || q.Tick > h.To || h.Who != q.Client || !answered(h.Event) || taken[i] {
+			k := slices.IndexFunc(questions, func(q study.Question) bool { return q.Tick == h.From && q.Client == h.Who && !asked[q.Ask] })
+			if k < 0 || !answered(h.Event) || h.Event.Background != background {
 				continue
 			}
-			if own := outcomeQuestion(h, page.Safe(q.Text)); len(own.Choices) > 1 && own.Right >= 0 {
-				steps[i].Ask, asked[q.Ask], taken[i] = own, true, true
-				break
+			if own := outcomeQuestion(h, page.Safe(questions[k].Text)); len(own.Choices) > 1 && own.Right >= 0 {
+				steps[i].Ask, asked[questions[k].Ask] = own, true
 			}
 		}
 	}

@@ -23,7 +23,8 @@ ask at late A "? one too many"
 ask at 3 A "? nothing"
 ask at 10 A "? a lease ends by itself"
 run "off" {
-  ask at 9 B "? while it waits"
+  ask at 8 B "? while it waits"
+  ask at 9 B "? a try that has no row"
 }
 run "on" {
   fencing on
@@ -48,9 +49,19 @@ run "on" {
 		"off 16 ? release [released expired taken]: taken",
 		"on 30 ? write [accepted rejected]: rejected",
 		"on 30 ? release [released expired taken]: expired",
-		"? one too many", "? nothing", "? a lease ends by itself",
+		"? one too many", "? nothing", "? a lease ends by itself", "? a try that has no row",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got  %q\nwant %q", got, want)
+	}
+}
+
+func TestAQuestionGoesToALineBeforeAWatchdog(t *testing.T) {
+	for _, tick := range []int{3, 6, 7} {
+		text := fmt.Sprintf("at 0 A acquire ttl 10 watchdog every 3\nat %d A write \"x\"\nat 14 A release\nask at %[1]d A \"?\"\n", tick)
+		steps := show.Of(reporttest.Studied(t, text), []byte(text)).Runs[0].Steps
+		if i := slices.IndexFunc(steps, func(s show.Step) bool { return s.Ask != nil && s.Ask.Text == "?" }); i < 0 || steps[i].Line != 2 {
+			t.Errorf("the question about tick %d is at step %d of %+v", tick, i, steps)
+		}
 	}
 }
