@@ -2,8 +2,10 @@ package audit
 
 import (
 	"slices"
+	"testing"
 
 	"dlock/engine"
+	"dlock/internal/randprog"
 )
 
 // twinOutlived gives the moment at which keepalives have moved a quorum of an attempt's leases although its client was down.
@@ -48,4 +50,15 @@ func twinDown(rec *engine.Record, client int32, m engine.Moment) bool {
 	return slices.ContainsFunc(rec.Faults, func(f engine.Fault) bool {
 		return f.Kind == engine.FaultClientCrash && f.Client == client && within(m, f.Start, f.End)
 	})
+}
+
+// In this program a living client takes over, with a ttl of its own, a lease that has outlived a dead one. Only the attempt of the dead
+// client is an orphan.
+func TestTakingOverAnOrphanMakesNoSecondOne(t *testing.T) {
+	const seed = 7959
+	rec := engine.Run(randprog.New(seed, randprog.All|randprog.Sessions|randprog.Shares))
+	rep := Judge(rec)
+	if compareLaw(t, seed, Orphan, rec, rep); rep.Counts[Orphan] != 1 {
+		t.Errorf("there are %d orphans", rep.Counts[Orphan])
+	}
 }

@@ -563,7 +563,7 @@ func twinOrphan(rec *engine.Record) []key {
 		}
 		if cast >= quorum && heard < quorum && kept >= quorum && at.Outcome != engine.Granted {
 			out = append(out, key{a: int64(i), t: int64(moment.Tick)})
-		} else if moment := twinOutlived(rec, int32(i), quorum); cast >= quorum && heard >= quorum && kept >= quorum && moment != engine.Never() {
+		} else if moment := twinOutlived(rec, int32(i), quorum); at.Session != 0 && cast >= quorum && heard >= quorum && kept >= quorum && moment != engine.Never() {
 			out = append(out, key{a: int64(i), t: int64(moment.Tick)})
 		}
 	}
