@@ -1,80 +1,120 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
-	"math/big"
+	"io"
+	"maps"
+	"os"
+	"slices"
 	"time"
 
-	"dlock/internal/study"
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 )
 
-// watch shows on a terminal how far a search has come; elsewhere it shows nothing.
-type watch struct {
-	quit, gone chan struct{}
+// addWatch registers --watch for a command about files.
+func (a *app) addWatch(cmd *cobra.Command) {
+	watch := cmd.Flags().Bool("watch", false, "run again whenever a file changes, until Ctrl+C")
+	once := cmd.RunE
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if *watch {
+			return a.follow(cmd, args)
+		}
+		return once(cmd, args)
+	}
 }
 
-func (a *app) watch(p *study.Progress) *watch {
-	w := &watch{quit: make(chan struct{}), gone: make(chan struct{})}
-	if !isTerminal(a.errFile) {
-		close(w.gone)
-		return w
+// lookAgain is how often files are looked at. That is cheap, and it works on every disk and system.
+const lookAgain = 250 * time.Millisecond
+
+// stamp is what shows that a file is another one.
+type stamp struct {
+	changed time.Time
+	size    int64
+}
+
+// follow runs the command line for all files, and again for those that change. Each time is an invocation of its own.
+func (a *app) follow(cmd *cobra.Command, args []string) error {
+	if slices.Contains(args, stdinName) {
+		return errors.New("--watch needs files: standard input does not change")
 	}
-	began := time.Now()
-	go func() {
-		defer close(w.gone)
-		tick := time.NewTicker(progressEvery)
-		defer tick.Stop()
-		shown := false
-		for {
-			select {
-			case <-w.quit:
-				if shown {
-					fmt.Fprint(a.err, "\r\x1b[K")
-				}
-				return
-			case now := <-tick.C:
-				if now.Sub(began) < progressAfter {
-					continue
-				}
-				shown = true
-				fmt.Fprintf(a.err, "\r%s\x1b[K", searchProgress(p, now.Sub(began)))
+	a.stays = true
+	line := append([]string{cmd.Name()}, given(cmd.Flags())...)
+	seen := map[string]stamp{}
+	for first := true; ; first = false {
+		now := a.stamps(args)
+		var files []string
+		for _, name := range slices.Sorted(maps.Keys(now)) {
+			if now[name] != seen[name] {
+				files = append(files, name)
 			}
 		}
-	}()
-	return w
-}
-
-// searchProgress says what is done, how fast it goes and how long it will still take.
-func searchProgress(p *study.Progress, elapsed time.Duration) string {
-	done, total, members := p.Done()
-	first, before := p.Resumed()
-	word := "slices"
-	if total == 1 {
-		word = "slice"
-	}
-	count := study.Grouped(big.NewInt(members)) + " members"
-	if members >= study.ManyMembers {
-		count = "over 10^15 members"
-	}
-	s := fmt.Sprintf("%d of %d %s, %s", done, total, word, count)
-	if n := p.States(); done == 0 && n > 0 {
-		s += fmt.Sprintf(" by %s states", study.Grouped(big.NewInt(n)))
-	}
-	if n := members - before; n > 0 && members < study.ManyMembers {
-		s += fmt.Sprintf(", %s a second", study.Grouped(big.NewInt(int64(float64(n)/elapsed.Seconds()))))
-	}
-	if n := done - first; n > 0 && total > done {
-		left := time.Duration(float64(elapsed) / float64(n) * float64(total-done))
-		if left < time.Second {
-			return s + ", under a second left"
+		if first {
+			files = args
 		}
-		return s + fmt.Sprintf(", about %s left", left.Round(time.Second))
+		if len(files) > 0 || first {
+			if !first && !maps.Equal(now, a.settled(args)) {
+				continue // it is still being written
+			}
+			if isTerminal(a.outFile) {
+				a.printf("\x1b[H\x1b[2J\x1b[3J")
+				a.flush()
+			}
+			Main(slices.Concat(line, []string{"--"}, files), Streams{In: a.in, Out: a.out.w, Err: a.err.w, Env: a.env})
+			if first && isTerminal(a.errFile) {
+				fmt.Fprintf(a.err, "\nThis runs again when a file changes. Ctrl+C ends it.\n")
+			}
+		}
+		seen = now
+		select {
+		case <-cmd.Context().Done():
+			return nil
+		case <-time.After(lookAgain):
+		}
 	}
-	return s + fmt.Sprintf(", %s so far", elapsed.Round(time.Second))
 }
 
-// stop clears the line.
-func (w *watch) stop() {
-	close(w.quit)
-	<-w.gone
+// settled looks once more a moment later: editors write in steps.
+func (a *app) settled(args []string) map[string]stamp {
+	time.Sleep(lookAgain / 5)
+	return a.stamps(args)
+}
+
+// stamps looks at every file that the arguments mean.
+func (a *app) stamps(args []string) map[string]stamp {
+	scripts, documents := splitDocuments(args)
+	if len(scripts) == 0 && len(documents) == 0 {
+		scripts = defaultDir()
+	}
+	quiet := newApp(Streams{Out: io.Discard, Err: io.Discard, Env: a.env})
+	for _, in := range quiet.inputs(scripts) {
+		documents = append(documents, in.name)
+	}
+	all := map[string]stamp{}
+	for _, name := range documents {
+		if info, err := os.Stat(name); err == nil {
+			all[name] = stamp{info.ModTime(), info.Size()}
+		}
+	}
+	return all
+}
+
+// given spells the flags of a command line again, but for --watch.
+func given(flags *pflag.FlagSet) []string {
+	var out []string
+	flags.Visit(func(f *pflag.Flag) {
+		switch list, is := f.Value.(pflag.SliceValue); {
+		case f.Name == "watch":
+		case is:
+			for _, v := range list.GetSlice() {
+				out = append(out, "--"+f.Name+"="+v)
+			}
+		case f.Value.String() == "" && f.NoOptDefVal != "": // another name for a flag with its value
+			out = append(out, "--"+f.Name)
+		default:
+			out = append(out, "--"+f.Name+"="+f.Value.String())
+		}
+	})
+	return out
 }

@@ -1,11 +1,12 @@
 package run
 
 import (
+	"slices"
+	"strings"
+
 	"dlock/engine"
 	"dlock/internal/facts"
 	"dlock/internal/report/words"
-	"slices"
-	"strings"
 )
 
 func (t *Teller) explainAsk(e *engine.Event, h *Happening) {
