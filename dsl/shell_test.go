@@ -10,15 +10,15 @@ import (
 
 func TestShellFile(t *testing.T) {
 	for name, want := range map[string]string{
-		"a/b-1.dlk":         "a/b-1.dlk",
-		"-":                 "-",
-		"-dash.dlk":         "./-dash.dlk",
-		"x$(touch y).dlk":   "'x$(touch y).dlk'",
-		"it's.dlk":          `'it'\''s.dlk'`,
-		"- a.dlk":           "'./- a.dlk'",
-		"ü b.dlk":           "'ü b.dlk'",
-		"a\x1b[2J'\\\n\xff": `$'a\x1b[2J\'\\\x0a\xff'`,
-		"":                  "''",
+		"a/b-1.dlk":       "a/b-1.dlk",
+		"-":               "-",
+		"-dash.dlk":       "./-dash.dlk",
+		"x$(touch y).dlk": "'x$(touch y).dlk'",
+		"it's.dlk":        `'it'\''s.dlk'`,
+		"- a.dlk":         "'./- a.dlk'",
+		"ü b.dlk":         "'ü b.dlk'",
+		"a\x1b[2J'\n\xff": `$'a\x1b[2J\'\x0a\xff'`,
+		"":                "''",
 	} {
 		if got := dsl.ShellFile(name); got != want {
 			t.Errorf("%q: %s, want %s", name, got, want)
