@@ -144,6 +144,7 @@ func check(t *testing.T, text string, r *Run) {
 }
 
 func TestFlipsOfRandomSchedules(t *testing.T) {
+	effort.Slow(t, "it moves every number of random schedules 400 times")
 	t.Parallel()
 	flips := 0
 	for i := range effort.Of(12) {

@@ -115,9 +115,10 @@ func pasted(text string, f *File) string {
 
 // Whoever pastes the claims that are missing has claims that hold, and that notice what was said.
 func TestProposalsAreTrue(t *testing.T) {
+	effort.Slow(t, "it mutates random schedules twice")
 	t.Parallel()
 	proposed := 0
-	for seed := range uint64(max(3, effort.Of(60))) {
+	for seed := range uint64(effort.Of(60)) {
 		text := randtext.Write(randprog.New(seed, randprog.Mixed(seed)), seed%2 == 0)
 		switch seed % 4 {
 		case 1:

@@ -267,6 +267,7 @@ func checkMinimal(t *testing.T, text string, o Options) *Result {
 }
 
 func TestRandomSchedulesBecomeMinimal(t *testing.T) {
+	effort.Slow(t, "it parses thousands of texts for each schedule")
 	t.Parallel()
 	done := map[audit.Law]int{}
 	for seed := range uint64(effort.Of(320)) {
@@ -292,7 +293,7 @@ func TestRandomSchedulesBecomeMinimal(t *testing.T) {
 		checkMinimal(t, text, Options{Keep: keep, Bare: seed%3 == 0})
 		done[keep[0]]++
 	}
-	if n := len(done); n < 2 || effort.Long && n < 8 {
+	if n := len(done); n < 8 {
 		t.Errorf("the random schedules broke only %d laws", n)
 	}
 }
