@@ -13,8 +13,8 @@ import (
 
 // SweepCSV writes the cells of every sweep of the files, a row each: file, sweep, the axes, the final value, every law's
 // count, the ticks that each client was blocked (empty: it never asked or was never granted), and whether all claims
-// hold. Sweeps with different axes or clients get a header of their own, after an empty line. Control characters in texts
-// are spelled out. It returns the first error of w.
+// hold. Sweeps with different axes or clients get a header of their own, after an empty line. Cells are escaped by
+// [page.WriteCSV]. It returns the first error of w.
 func SweepCSV(w io.Writer, files []*study.File) error {
 	out := csv.NewWriter(w)
 	var last []string
@@ -35,13 +35,13 @@ func SweepCSV(w io.Writer, files []*study.File) error {
 						return err
 					}
 				}
-				if err := out.Write(head); err != nil {
+				if err := page.WriteCSV(out, head); err != nil {
 					return err
 				}
 				last = head
 			}
 			for i := range item.Sweep.Kept {
-				if err := out.Write(csvRow(file, item.Sweep, &item.Sweep.Kept[i])); err != nil {
+				if err := page.WriteCSV(out, csvRow(file, item.Sweep, &item.Sweep.Kept[i])); err != nil {
 					return err
 				}
 			}
@@ -61,17 +61,17 @@ func csvHead(s *study.Sweep) []string {
 		head = append(head, l.String())
 	}
 	for _, c := range s.Clients {
-		head = append(head, "blocked "+page.Safe(c))
+		head = append(head, "blocked "+c)
 	}
 	return append(head, "ok")
 }
 
 func csvRow(file string, s *study.Sweep, c *study.Cell) []string {
-	row := []string{page.Safe(file), page.Safe(s.Name)}
+	row := []string{file, s.Name}
 	for a := range s.Axes {
 		row = append(row, cellValue(c.At, a))
 	}
-	row = append(row, page.Safe(words.Plain(c.Final)))
+	row = append(row, words.Plain(c.Final))
 	for _, l := range words.Laws(s.Beside...) {
 		row = append(row, words.Number(c.Counts[l]))
 	}

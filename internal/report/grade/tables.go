@@ -3,7 +3,6 @@ package grade
 import (
 	"encoding/csv"
 	"io"
-	"strings"
 
 	"dlock/internal/page"
 	"dlock/internal/report/words"
@@ -16,13 +15,13 @@ func CSV(w io.Writer, s *Sheet) error {
 	out.UseCRLF = true
 	head := []string{"answer", "holds", "of", "fault"}
 	for i := range s.Key.Claims {
-		head = append(head, cell(page.Safe(claim(&s.Key.Claims[i]))))
+		head = append(head, claim(&s.Key.Claims[i]))
 	}
-	if err := out.Write(head); err != nil {
+	if err := page.WriteCSV(out, head); err != nil {
 		return err
 	}
 	for _, a := range s.Answers {
-		row := []string{cell(a.File), words.Number(a.Held), words.Number(a.Of), cell(a.Fault)}
+		row := []string{a.File, words.Number(a.Held), words.Number(a.Of), a.Fault}
 		for i := range s.Key.Claims {
 			switch {
 			case i >= len(a.Marks):
@@ -33,20 +32,12 @@ func CSV(w io.Writer, s *Sheet) error {
 				row = append(row, "fails: "+a.Marks[i].why())
 			}
 		}
-		if err := out.Write(row); err != nil {
+		if err := page.WriteCSV(out, row); err != nil {
 			return err
 		}
 	}
 	out.Flush()
 	return out.Error()
-}
-
-// cell keeps a spreadsheet from taking a text for a formula, which could send away what stands beside it.
-func cell(s string) string {
-	if s != "" && strings.ContainsRune("=+-@＝＋－＠", []rune(s)[0]) {
-		return "'" + s
-	}
-	return s
 }
 
 // sheet is the JSON of a Sheet.
