@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"dlock/dsl"
 	"dlock/internal/disk"
 	"dlock/internal/document"
 	"dlock/internal/golden"
@@ -111,6 +112,9 @@ func (d *documentTest) test(v *verdict, recording bool) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	if len(text) > dsl.MaxFileSize { // the rest was not read: it would go untested, and --update would drop it
+		return nil, fmt.Errorf("a document may have at most %d MiB; split it", dsl.MaxFileSize>>20)
+	}
 	doc, err := document.Read(string(text))
 	if err != nil {
 		return nil, err
@@ -147,7 +151,11 @@ func (d *documentTest) test(v *verdict, recording bool) ([]byte, error) {
 	if len(printed) == 0 {
 		return nil, nil
 	}
-	return []byte(doc.With(printed)), nil
+	updated, err := doc.With(printed)
+	if err != nil {
+		return nil, err
+	}
+	return []byte(updated), nil
 }
 
 // layOut copies the scripts of this folder with their goldens.

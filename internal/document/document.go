@@ -2,6 +2,7 @@
 package document
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,11 +11,12 @@ import (
 // Elision is a line of a session that stands for any lines, or none.
 const Elision = "…"
 
+const bom = "\ufeff"
+
 // Document is a Markdown text with its examples, in the order of the text.
 type Document struct {
 	Examples []Example
-	lines    []string
-	end      string // of a line
+	lines    []string // with their line ends
 }
 
 // Example is a file or a command.
@@ -26,52 +28,46 @@ type Example struct {
 	// Command is a line of a block marked "console", without the "$ " that it begins with. Want are the lines below it.
 	Command string
 	Want    []string
+	fence   *fence
 }
 
 // Read finds the examples of a text. The error names the line.
 func Read(text string) (*Document, error) {
-	d := &Document{end: "\n"}
-	if strings.Contains(text, "\r\n") {
-		text, d.end = strings.ReplaceAll(text, "\r\n", "\n"), "\r\n"
+	if strings.HasPrefix(text, "\xff\xfe") || strings.HasPrefix(text, "\xfe\xff") {
+		return nil, errors.New("it is in UTF-16; save it as UTF-8")
 	}
-	d.lines = strings.Split(text, "\n")
-	fence, first, info := "", 0, ""
-	for i, line := range d.lines {
-		ticks := line[:len(line)-len(strings.TrimLeft(line, "`"))]
-		switch {
-		case fence == "" && len(ticks) >= 3:
-			fence, first, info = ticks, i+1, strings.TrimSpace(line[len(ticks):])
-		case fence != "" && len(ticks) >= len(fence) && strings.TrimSpace(line) == ticks:
-			if err := d.block(first, i, info); err != nil {
-				return nil, err
-			}
-			fence = ""
+	d := &Document{lines: strings.SplitAfter(text, "\n")}
+	for _, f := range findFences(strings.ReplaceAll(strings.TrimPrefix(text, bom), "\r\n", "\n")) {
+		if err := d.block(f); err != nil {
+			return nil, err
 		}
-	}
-	if fence != "" {
-		return nil, fmt.Errorf("line %d: the block that begins here has no end", first)
 	}
 	return d, nil
 }
 
-// block takes the examples of the lines [from, to), counted from 0.
-func (d *Document) block(from, to int, info string) error {
-	kind, name, _ := strings.Cut(info, " ")
-	if kind == "dlk" && name != "" {
-		d.Examples = append(d.Examples, Example{Line: from + 1, File: strings.TrimSpace(name), Text: strings.Join(d.lines[from:to], "\n") + "\n"})
+// block adds the examples of a fenced block.
+func (d *Document) block(f *fence) error {
+	kind, name, _ := strings.Cut(strings.ReplaceAll(f.info, "\t", " "), " ")
+	isFile := kind == "dlk" && name != ""
+	// At the top level, an unclosed block of any language would hide all later examples.
+	if !f.closed && (!f.nested || isFile || kind == "console") {
+		return fmt.Errorf("line %d: the block that begins here has no end", f.line)
+	}
+	if isFile {
+		d.Examples = append(d.Examples, Example{Line: f.line + 1, File: strings.TrimSpace(name), Text: strings.Join(f.body, "\n") + "\n"})
 	}
 	if kind != "console" {
 		return nil
 	}
 	var last *Example
-	for i, line := range d.lines[from:to] {
+	for i, line := range f.body {
 		if command, is := strings.CutPrefix(line, "$ "); is {
-			d.Examples = append(d.Examples, Example{Line: from + i + 1, Command: command})
+			d.Examples = append(d.Examples, Example{Line: f.line + i + 1, Command: command, fence: f})
 			last = &d.Examples[len(d.Examples)-1]
 			continue
 		}
 		if last == nil {
-			return fmt.Errorf("line %d: a console block starts with a command, as in `$ dlock run a.dlk`, not with %q", from+i+1, line)
+			return fmt.Errorf("line %d: a console block starts with a command, as in `$ dlock run a.dlk`, not with %q", f.line+i+1, line)
 		}
 		last.Want = append(last.Want, line)
 	}
@@ -83,17 +79,6 @@ func (e *Example) Check(got []string) error { return excerpt(e.Want, got) }
 
 // Whole tells whether all that the command prints is below it, so that it can be written anew.
 func (e *Example) Whole() bool { return !slices.Contains(e.Want, Elision) }
-
-// With gives the document with other lines below some commands, which are named by their places among the examples.
-func (d *Document) With(printed map[int][]string) string {
-	lines := slices.Clone(d.lines)
-	for i, e := range slices.Backward(d.Examples) {
-		if got, anew := printed[i]; anew {
-			lines = slices.Replace(lines, e.Line, e.Line+len(e.Want), Trimmed(got)...)
-		}
-	}
-	return strings.Join(lines, d.end)
-}
 
 // Trimmed drops blanks at line ends and empty lines at both ends, which nobody sees.
 func Trimmed(lines []string) []string {

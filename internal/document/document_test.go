@@ -19,12 +19,12 @@ func TestRead(t *testing.T) {
 			d.Examples[1].Command != "dlock run a.dlk" || d.Examples[1].Line != 14 || !d.Examples[1].Whole() || d.Examples[2].Whole() {
 			t.Errorf("%+v", d.Examples)
 		}
-		if got := d.With(nil); got != text {
+		if got, err := d.With(nil); err != nil || got != text {
 			t.Errorf("without a change it is written as %q", got)
 		}
 		want := strings.Replace(text, "one\r\n\r\ntwo", "three", 1)
 		want = strings.Replace(want, "one\n\ntwo", "three", 1)
-		if got := d.With(map[int][]string{1: {"three", ""}}); got != want {
+		if got, err := d.With(map[int][]string{1: {"three", ""}}); err != nil || got != want {
 			t.Errorf("with a change it is written as %q", got)
 		}
 	}
@@ -33,6 +33,8 @@ func TestRead(t *testing.T) {
 func TestReadRefuses(t *testing.T) {
 	for text, want := range map[string]string{
 		"```dlk\nat 0":              "line 1: the block that begins here has no end",
+		"> ~~~console\n> $ a\nb\n":  "line 1: the block that begins here has no end",
+		"\xff\xfe`\x00":             "UTF-16",
 		"a\n```console\nout\n```\n": "line 3: a console block starts with a command",
 	} {
 		if _, err := Read(text); err == nil || !strings.Contains(err.Error(), want) {

@@ -82,7 +82,7 @@ func trimmed(text string) []string {
 // ErrNone says that a text has no enclosure.
 var ErrNone = errors.New("it carries no schedule; `dlock run --source FILE` prints a transcript that does")
 
-// Read parts a text into the Lines of its transcript and its enclosure. The text may be indented as a whole, or stand between the fences of
+// Read parts a text into the Lines of its transcript and its enclosure. The text may be indented or quoted as a whole, or stand between the fences of
 // Markdown. The error is ErrNone, or says what is damaged.
 func Read(text string) ([]string, *Enclosure, error) {
 	if strings.HasPrefix(text, "\xff\xfe") {
@@ -91,21 +91,41 @@ func Read(text string) ([]string, *Enclosure, error) {
 	if !strings.Contains(text, heading) {
 		return nil, nil, ErrNone
 	}
-	lines := Lines(text)
-	if last := len(lines) - 1; last > 0 && strings.TrimSpace(lines[last]) == "```" && strings.HasPrefix(lines[0], lines[last]) {
-		lines = lines[1:last]
-	}
+	lines := unfenced(Lines(text))
 	for at, line := range slices.Backward(lines) { // the title of a schedule may look like the heading
-		if strings.TrimLeft(line, " \t") != heading {
+		if strings.TrimLeft(line, margin) != heading {
 			continue
 		}
+		prefix := strings.TrimSuffix(line, heading)
 		for i := range lines {
-			lines[i] = strings.TrimPrefix(lines[i], strings.TrimSuffix(line, heading))
+			if lines[i] == strings.TrimRight(prefix, " \t") { // an empty line of a quote
+				lines[i] = ""
+			}
+			lines[i] = strings.TrimPrefix(lines[i], prefix)
 		}
 		e, err := read(lines[at:])
 		return Lines(strings.Join(lines[:at], "\n")), e, err
 	}
 	return nil, nil, ErrNone
+}
+
+// margin holds the characters with which Markdown and mail indent or quote a line.
+const margin = " \t>"
+
+// unfenced removes a Markdown fence around all of the lines. Text outside a fence stays, so that it cannot pass as verified.
+func unfenced(lines []string) []string {
+	last := len(lines) - 1
+	if last < 1 {
+		return lines
+	}
+	const listMarkers = "-+*.)0123456789"
+	opening, closing := strings.TrimLeft(lines[0], margin+listMarkers), strings.TrimLeft(lines[last], margin)
+	for _, fence := range []string{"```", "~~~"} {
+		if strings.HasPrefix(opening, fence) && strings.HasPrefix(closing, fence) && strings.Trim(closing, fence[:1]) == "" {
+			return lines[1:last]
+		}
+	}
+	return lines
 }
 
 // read takes only what String would write, so that no line can tell a reader something else than it tells dlock.

@@ -34,3 +34,16 @@ func TestOnlyWhatDlockWritesIsRead(t *testing.T) {
 		t.Errorf("a hidden word counts as %q", got)
 	}
 }
+
+func TestFencedAndQuotedTranscripts(t *testing.T) {
+	want := &Enclosure{File: "a", Width: 60, Source: "#\n"}
+	for first, prefix := range map[string]string{"": "", "  ": "  ", "> ": "> ", "1. ": "   ", "> - ": ">   "} {
+		for _, fence := range []string{"```", "````", "~~~"} {
+			text := first + strings.ReplaceAll(fence+"text\none\n\n  two\n"+want.String()+fence, "\n", "\n"+prefix)
+			lines, got, err := Read(text)
+			if err != nil || !reflect.DeepEqual(got, want) || !slices.Equal(lines, []string{"one", "", "  two"}) {
+				t.Errorf("%q is read as %q, %+v, %v", text, lines, got, err)
+			}
+		}
+	}
+}
