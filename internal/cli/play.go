@@ -21,7 +21,7 @@ func (a *app) playCommand() *cobra.Command {
 		Use:   "play [FILE]",
 		Short: "Open a playground in the browser: type, and see what happens",
 		Long: `It prints an address for your browser. The page runs a schedule while you type, and steps through it. It sends nothing to
-anybody: dlock itself answers, and only this machine reaches it.
+anybody: dlock itself answers, and only this machine reaches it. From another machine, forward any local port to it, as with ssh -L.
 
 With a file, the page follows what you save in your own editor. The page never writes to the file.`,
 		Example: `  dlock play

@@ -11,6 +11,7 @@ import (
 	"log"
 	"net"
 	"net/http"
+	"net/url"
 	"strings"
 	"time"
 
@@ -36,14 +37,13 @@ type File struct {
 }
 
 type server struct {
-	file  *File // nil: the page begins with an example
-	hosts []string
-	busy  chan struct{}
+	file *File // nil: the page begins with an example
+	busy chan struct{}
 }
 
 // Run serves the playground until the context ends. The listener has to be one that only this machine reaches. file may be nil.
 func Run(ctx context.Context, l net.Listener, file *File) error {
-	h := Handler(l.Addr().String(), file)
+	h := Handler(file)
 	srv := &http.Server{
 		Handler: h, ErrorLog: log.New(io.Discard, "", 0), MaxHeaderBytes: 1 << 16, ReadHeaderTimeout: patience, ReadTimeout: 3 * patience,
 		BaseContext: func(net.Listener) context.Context { return ctx },
@@ -55,19 +55,24 @@ func Run(ctx context.Context, l net.Listener, file *File) error {
 	return nil
 }
 
-// Handler answers the pages of an address, and nobody else: neither another site that a browser has open, nor a name that somebody
-// has made to lead here.
-func Handler(address string, file *File) http.Handler {
-	_, port, _ := net.SplitHostPort(address)
-	s := &server{file: file, hosts: []string{address, "localhost:" + port}, busy: make(chan struct{}, atOnce)}
+// isLoopback reports whether a Host header names the browser's own machine. Any other name could be DNS rebinding. The port is
+// ignored, because a port forward changes it.
+func isLoopback(host string) bool {
+	name := (&url.URL{Host: host}).Hostname()
+	return strings.EqualFold(name, "localhost") || net.ParseIP(name).IsLoopback()
+}
+
+// Handler serves the playground. It refuses foreign host names and cross-origin requests, also those from another local port.
+func Handler(file *File) http.Handler {
+	s := &server{file: file, busy: make(chan struct{}, atOnce)}
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{$}", s.page)
 	mux.HandleFunc("POST /ask", s.ask)
 	mux.HandleFunc("GET /changes", s.changes)
 	own := http.NewCrossOriginProtection().Handler(mux)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Host != s.hosts[0] && r.Host != s.hosts[1] {
-			http.Error(w, "This address is not that of the playground.", http.StatusForbidden)
+		if !isLoopback(r.Host) {
+			http.Error(w, "The playground answers only at localhost, 127.0.0.1 or [::1], on any port.", http.StatusForbidden)
 			return
 		}
 		for name, value := range map[string]string{"X-Content-Type-Options": "nosniff", "X-Frame-Options": "SAMEORIGIN", "Referrer-Policy": "no-referrer",
