@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"net/url"
 	"path/filepath"
 	"strings"
 
@@ -76,7 +75,7 @@ Exit code 2 if there are errors. Warnings alone end with 0.`,
 			case "json":
 				return report.CheckJSON(a.buffered, files)
 			case "sarif":
-				return ci.SARIF(a.buffered, files, func(name string) string { return (&url.URL{Path: a.fromRoot(name)}).EscapedPath() })
+				return ci.SARIF(a.buffered, files, a.fromRoot)
 			}
 			if !quiet && sum.unreadable < sum.files {
 				sum.told = a.told

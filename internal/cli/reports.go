@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -68,7 +69,7 @@ func (a *app) tell(t *tests, reports []testReport, f *reportFlags) error {
 	var files []disk.File
 	for _, r := range reports {
 		var b bytes.Buffer
-		if err := t.write(&b, r.format, results); err != nil {
+		if err := a.writeReport(&b, r.format, t, results); err != nil {
 			return err
 		}
 		if r.path != stdinName {
@@ -92,19 +93,26 @@ func (a *app) tell(t *tests, reports []testReport, f *reportFlags) error {
 	return a.stepSummary(results, f.site)
 }
 
-func (t *tests) write(w io.Writer, format string, results *ci.Results) error {
+func (a *app) writeReport(w io.Writer, format string, t *tests, results *ci.Results) error {
 	switch format {
 	case "junit":
-		return ci.JUnit(w, results)
+		// GitLab and CircleCI need the file attribute, but Jenkins's xUnit plugin rejects a report that has it.
+		if jenkins, _ := a.env("JENKINS_URL"); jenkins != "" {
+			return ci.JUnit(w, results, nil)
+		}
+		return ci.JUnit(w, results, a.fromRoot)
 	case "tap":
 		return ci.TAP(w, results)
 	}
 	return t.json(w)
 }
 
-// fromRoot names a file as GitHub does, from the folder of the repository.
+// fromRoot names a file as GitHub and GitLab do, from the folder of the repository.
 func (a *app) fromRoot(name string) string {
 	root, _ := a.env("GITHUB_WORKSPACE")
+	if root == "" {
+		root, _ = a.env("CI_PROJECT_DIR")
+	}
 	if abs, err := filepath.Abs(name); err == nil && root != "" {
 		if rel, err := filepath.Rel(root, abs); err == nil && filepath.IsLocal(rel) {
 			return filepath.ToSlash(rel)
@@ -113,14 +121,18 @@ func (a *app) fromRoot(name string) string {
 	return name
 }
 
-// stepSummary adds the result to the page of the workflow's run. Other steps write to the same file.
+// stepSummary adds the result to the page of the workflow's run. Other commands of the step write to the same file.
 func (a *app) stepSummary(results *ci.Results, site string) error {
 	path, ok := a.env("GITHUB_STEP_SUMMARY")
 	if !ok || path == "" {
 		return nil
 	}
+	var used int64
+	if info, err := os.Stat(path); err == nil {
+		used = info.Size()
+	}
 	var b bytes.Buffer
-	if err := ci.Summary(&b, results, site); err != nil {
+	if err := ci.Summary(&b, results, site, used); err != nil {
 		return err
 	}
 	return disk.Append(path, b.Bytes())

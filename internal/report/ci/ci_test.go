@@ -55,13 +55,11 @@ func TestFormats(t *testing.T) {
 	_, wrong := dsl.Parse("b c.dlk", []byte("at 0 𝔄 A aquire\n"))
 	checked := []report.Checked{{File: "b c.dlk", Diagnostics: wrong}, {File: "d.dlk"}}
 	for name, write := range map[string]func(io.Writer) error{
-		"result.sarif": func(w io.Writer) error {
-			return SARIF(w, checked, func(name string) string { return "sub/" + strings.ReplaceAll(name, " ", "%20") })
-		},
-		"junit.xml":       func(w io.Writer) error { return JUnit(w, r) },
+		"result.sarif":    func(w io.Writer) error { return SARIF(w, checked, inSub) },
+		"junit.xml":       func(w io.Writer) error { return JUnit(w, r, inSub) },
 		"result.tap":      func(w io.Writer) error { return TAP(w, r) },
-		"annotations.txt": func(w io.Writer) error { return Annotations(w, r, func(name string) string { return "sub/" + name }) },
-		"summary.md":      func(w io.Writer) error { return Summary(w, r, "") },
+		"annotations.txt": func(w io.Writer) error { return Annotations(w, r, inSub) },
+		"summary.md":      func(w io.Writer) error { return Summary(w, r, "", 0) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			var b bytes.Buffer
@@ -91,7 +89,7 @@ func TestFormats(t *testing.T) {
 // What is counted is what is there.
 func TestJUnitCounts(t *testing.T) {
 	var b bytes.Buffer
-	if err := JUnit(&b, sample(t)); err != nil {
+	if err := JUnit(&b, sample(t), nil); err != nil {
 		t.Fatal(err)
 	}
 	var got jSuites
@@ -118,7 +116,7 @@ func TestJUnitCounts(t *testing.T) {
 func TestJUnitIsValid(t *testing.T) {
 	lint := effort.Program(t, "xmllint")
 	var b bytes.Buffer
-	if err := JUnit(&b, sample(t)); err != nil {
+	if err := JUnit(&b, sample(t), nil); err != nil {
 		t.Fatal(err)
 	}
 	cmd := exec.CommandContext(t.Context(), lint, "--noout", "--schema", "testdata/junit.xsd", "-")

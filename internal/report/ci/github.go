@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"sort"
 	"strings"
 
 	"dlock/internal/link"
@@ -41,17 +42,19 @@ func property(text string) string {
 	return strings.NewReplacer(":", "%3A", ",", "%2C").Replace(message(page.Safe(text)))
 }
 
-// Limits of the summary, of which GitHub takes 1 MiB.
+// Limits of the summary.
 const (
-	mostRows  = 500
-	maxCell   = 200 // characters
-	mostLinks = 40
-	maxLink   = 8000 // characters
+	maxSummary = 1 << 20 // bytes; GitHub drops a step's whole summary if it is larger
+	mostRows   = 500
+	maxCell    = 200 // characters
+	mostLinks  = 40
+	maxLink    = 8000 // characters
 )
 
 // Summary writes the result as Markdown for the page of a workflow's run. What fails comes first. With the address of a playground, a
-// failure has a link to its moment there. It returns the first error of w.
-func Summary(w io.Writer, r *Results, site string) error {
+// failure has a link to its moment there. Used is the size of what the step has written before; rows that do not fit after it are
+// only counted. It returns the first error of w.
+func Summary(w io.Writer, r *Results, site string, used int64) error {
 	var bad, good [][]page.Span
 	r.each(func(name string, points []point) {
 		row := []page.Span{short(name), page.Say(fmt.Sprintf("0 of %d", len(points)))}
@@ -78,22 +81,42 @@ func Summary(w io.Writer, r *Results, site string) error {
 		row[1] = page.Bad.Say(fmt.Sprintf("%d of %d", broken, len(points)))
 		bad = append(bad, row)
 	})
+	all := slices.Concat(bad, good)
+	// Escaping can multiply the size of a cell, so the rendered text is measured.
+	var fitting []byte
+	tooLarge := func(rows int) bool {
+		text := summaryText(all, len(bad), rows)
+		if used+int64(len(text)) > maxSummary {
+			return true
+		}
+		fitting = text
+		return false
+	}
+	if rows := min(len(all), mostRows); tooLarge(rows) {
+		_ = sort.Search(rows, tooLarge) // the last text that fits is the longest
+	}
+	_, err := w.Write(fitting)
+	return err
+}
+
+// summaryText renders the heading and the first n rows.
+func summaryText(rows [][]page.Span, failed, n int) []byte {
 	p := &page.Page{}
-	total := len(bad) + len(good)
-	if len(bad) > 0 {
-		p.Section(page.Say(fmt.Sprintf("dlock: %d of %d files fail", len(bad), total)))
+	if failed > 0 {
+		p.Section(page.Say(fmt.Sprintf("dlock: %d of %d files fail", failed, len(rows))))
 	} else {
-		p.Section(page.Say(fmt.Sprintf("dlock: none of %d files fails", total)))
+		p.Section(page.Say(fmt.Sprintf("dlock: none of %d files fails", len(rows))))
 	}
 	table := p.Table("file", "fail", "the first that fails", "why", "")
-	all := slices.Concat(bad, good)
-	for _, row := range all[:min(len(all), mostRows)] {
+	for _, row := range rows[:n] {
 		table.Row(row...)
 	}
-	if more := len(all) - mostRows; more > 0 {
+	if more := len(rows) - n; more > 0 {
 		p.Para(page.Say(fmt.Sprintf("and %d more", more)))
 	}
-	return p.Markdown(w)
+	var b bytes.Buffer
+	_ = p.Markdown(&b) // writing to a buffer cannot fail
+	return b.Bytes()
 }
 
 // moment leads to where a point of a script fails. A document has no link, nor has a script that is too long for one.

@@ -2,6 +2,7 @@ package ci
 
 import (
 	"encoding/xml"
+	"fmt"
 	"io"
 	"strings"
 
@@ -28,6 +29,7 @@ type jSuite struct {
 type jCase struct {
 	Class   string  `xml:"classname,attr"`
 	Name    string  `xml:"name,attr"`
+	File    string  `xml:"file,attr,omitempty"`
 	Failure *jFault `xml:"failure"`
 	Error   *jFault `xml:"error"`
 }
@@ -38,13 +40,18 @@ type jFault struct {
 }
 
 // JUnit writes one test suite for each script, as Jenkins, GitLab and others read them. There are no times in it, so that the same
-// files give the same text. It returns the first error of w.
-func JUnit(w io.Writer, r *Results) error {
+// files give the same text. Path returns the file attribute of a script's cases; with nil they have none. It returns the first error of w.
+func JUnit(w io.Writer, r *Results, path func(string) string) error {
 	out := jSuites{Name: "dlock"}
+	names := caseNames{}
 	add := func(name string, points []point) {
 		s := jSuite{Name: page.Safe(name), Tests: len(points)}
+		file := ""
+		if path != nil {
+			file = page.Safe(path(name))
+		}
 		for _, p := range points {
-			c := jCase{Class: s.Name, Name: page.Safe(p.name)}
+			c := jCase{Class: s.Name, Name: names.unique(s.Name, page.Safe(p.name)), File: file}
 			fault := &jFault{page.Safe(oneLine(p.says)), safeLines(p.place(name) + p.says + "\n" + p.more)}
 			switch p.state {
 			case fails:
@@ -70,6 +77,21 @@ func JUnit(w io.Writer, r *Results) error {
 	}
 	_, err := io.WriteString(w, "\n")
 	return err
+}
+
+// caseNames counts the uses of each pair of class and name. GitLab keeps only one case of a pair, which can hide a failure.
+type caseNames map[[2]string]int
+
+// unique numbers a repeated name. Unlike a line number, the count survives unrelated edits, so a case keeps its history.
+func (used caseNames) unique(class, name string) string {
+	key := [2]string{class, name}
+	free := key
+	for used[free] > 0 {
+		used[key]++
+		free[1] = fmt.Sprintf("%s (%d)", name, used[key])
+	}
+	used[free] = 1
+	return free[1]
 }
 
 // safeLines spells out what could act on a terminal, and keeps the lines.

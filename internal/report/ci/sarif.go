@@ -2,6 +2,9 @@ package ci
 
 import (
 	"io"
+	"net/url"
+	"path/filepath"
+	"strings"
 
 	"dlock/dsl"
 	"dlock/internal/page"
@@ -59,9 +62,9 @@ type (
 	}
 )
 
-// SARIF writes what is wrong with scripts, with the page of each code that occurs. URI gives the address of a file from the
-// root of the repository. It returns the first error of w.
-func SARIF(w io.Writer, files []report.Checked, uri func(string) string) error {
+// SARIF writes what is wrong with scripts, with the page of each code that occurs. Path returns the path of a file, from the
+// root of the repository if that is known. It returns the first error of w.
+func SARIF(w io.Writer, files []report.Checked, path func(string) string) error {
 	run := sarifRun{Tool: sarifTool{sarifDriver{Name: "dlock", Rules: []sarifRule{}}}, ColumnKind: "unicodeCodePoints", Results: []sarifResult{}}
 	known := map[string]bool{}
 	for _, f := range files {
@@ -69,7 +72,7 @@ func SARIF(w io.Writer, files []report.Checked, uri func(string) string) error {
 			if !known[d.Code] {
 				known[d.Code] = true
 				if p, is := dsl.CodePageOf(d.Code); is {
-					run.Tool.Driver.Rules = append(run.Tool.Driver.Rules, sarifRule{d.Code, sarifText{p.Text}, sarifText{p.Title}})
+					run.Tool.Driver.Rules = append(run.Tool.Driver.Rules, sarifRule{d.Code, sarifMessage(p.Text), sarifMessage(p.Title)})
 				}
 			}
 			says := d.Summary
@@ -78,11 +81,25 @@ func SARIF(w io.Writer, files []report.Checked, uri func(string) string) error {
 					says += "\n" + more
 				}
 			}
-			run.Results = append(run.Results, sarifResult{d.Code, d.Severity.String(), sarifText{says}, []sarifLocation{{sarifPlace{
-				sarifFile{uri(f.File)},
+			run.Results = append(run.Results, sarifResult{d.Code, d.Severity.String(), sarifMessage(says), []sarifLocation{{sarifPlace{
+				sarifFile{fileURI(path(f.File))},
 				sarifRegion{max(d.Span.Start.Line, 1), max(d.Span.Start.Col, 1), max(d.Span.End.Line, 1), max(d.Span.End.Col, 1)},
 			}}}})
 		}
 	}
 	return page.WriteJSON(w, sarifLog{"https://json.schemastore.org/sarif-2.1.0.json", "2.1.0", []sarifRun{run}})
+}
+
+// sarifMessage doubles braces, which SARIF reserves for placeholders such as {0}.
+func sarifMessage(text string) sarifText {
+	return sarifText{strings.ReplaceAll(strings.ReplaceAll(text, "{", "{{"), "}", "}}")}
+}
+
+// fileURI returns a file: URI for an absolute path, and a relative reference for any other.
+func fileURI(name string) string {
+	u := url.URL{Path: filepath.ToSlash(filepath.Clean(name))}
+	if rest, rooted := strings.CutPrefix(u.Path, "/"); rooted || filepath.IsAbs(name) {
+		u.Scheme, u.Path = "file", "/"+rest // a Windows drive letter needs the slash too
+	}
+	return u.String()
 }

@@ -9,7 +9,8 @@ import (
 	"dlock/internal/page"
 )
 
-// TAP writes version 14 of the Test Anything Protocol, a point for each claim and each golden. It returns the first error of w.
+// TAP writes version 13 of the Test Anything Protocol, a point for each claim and each golden. Readers of version 14
+// accept it, while prove rejects a version that it does not know. It returns the first error of w.
 func TAP(w io.Writer, r *Results) error {
 	var b bytes.Buffer
 	n := 0
@@ -26,7 +27,7 @@ func TAP(w io.Writer, r *Results) error {
 			}
 		}
 	})
-	_, err := fmt.Fprintf(w, "TAP version 14\n1..%d\n%s", n, b.Bytes())
+	_, err := fmt.Fprintf(w, "TAP version 13\n1..%d\n%s", n, b.Bytes())
 	return err
 }
 
@@ -35,10 +36,10 @@ func description(text string) string {
 	return strings.NewReplacer(`\`, `\\`, "#", `\#`).Replace(page.Safe(oneLine(text)))
 }
 
-// block is a literal block of YAML.
+// block is a literal block of YAML. Its first line sets the indentation, so it must not start with a space.
 func block(text string) string {
 	var b strings.Builder
-	for l := range strings.Lines(safeLines(text)) {
+	for l := range strings.Lines(safeLines(strings.TrimSpace(text) + "\n")) {
 		b.WriteString("    " + l)
 	}
 	return b.String()
