@@ -14,6 +14,7 @@ jobs:
     container: node:20-bookworm
     steps:
       - uses: actions/checkout@v4
+        with: {fetch-depth: 0} # apidiff compares with a released commit
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-go@v5
         with: {go-version-file: go.mod}

@@ -2,7 +2,7 @@
 name: playground
 on:
   push:
-    tags: ["v*"]
+    branches: [main] # by default, the github-pages environment accepts only the default branch
   workflow_dispatch:
 permissions:
   contents: read

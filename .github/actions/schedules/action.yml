@@ -2,7 +2,7 @@ name: dlock schedules
 description: Check, test and compare the schedules of distributed locks in this repository
 inputs:
   path:
-    description: Files and folders with schedules, separated by blanks
+    description: Files, folders and globs, separated by spaces or line breaks. A path with spaces needs its own line.
     default: scenarios
   junit:
     description: Also write the result as JUnit XML to this file
@@ -16,7 +16,8 @@ runs:
     - uses: actions/setup-go@v5
       with:
         go-version-file: ${{ github.action_path }}/../../../go.mod
-        cache-dependency-path: ${{ github.action_path }}/../../../go.sum
+        # The cache key can only be hashed from files in the workspace, and this action's go.sum is outside it.
+        cache: false
     - run: bash "$GITHUB_ACTION_PATH/run.sh"
       shell: bash
       env:
