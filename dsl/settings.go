@@ -88,7 +88,7 @@ var settingRules = []SettingRule{
 			example: "servers 1\nwaiting queue\nqueue-grace 5\n\nat 0 A acquire ttl 10\nat 1 B acquire ttl 10 wait\nat 2 B crash\nat 3 C acquire ttl 10 wait\n\nexpect at 15 C granted\nexpect idle 5\n", see: "waiting wait crash idle"}},
 	{Name: "horizon", Words: []string{"number"}, Compared: true,
 		page: topic{what: "where retries, waits and watchdogs stop",
-			text:    "Without it, 200 ticks after the last scheduled tick. Nothing else stops there.",
+			text:    "By default 200 ticks after the last scheduled tick, or later if blocks, leases, pauses or waiting clients need more time. Nothing else stops there.",
 			example: "horizon 3\n\nat 0 A acquire ttl 10\nat 1 B acquire ttl 1 retry every 1\n\nexpect starvation 1\n", see: "retry starvation"}},
 }
 

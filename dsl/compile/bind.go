@@ -158,15 +158,14 @@ func (b *Binder) where() (string, bool) {
 }
 
 // Bind computes the program of a cell; nil is the only cell of a run, and of a family the member of all first values. The program is valid until the next call. It is nil
-// if the cell has faults, which no cell has that Compile let pass. It allocates nothing.
+// if the cell has faults, which no cell has that Compile let pass. Where the story may outlast the least default horizon, it
+// simulates the program to find its end; otherwise it allocates nothing.
 func (b *Binder) Bind(cell []int64) (*engine.Program, dsl.Diagnostics) {
-	if b.plan.family != nil {
-		return b.BindMember(nil)
+	prog, ds := b.BindShort(cell)
+	if prog != nil {
+		b.ExtendHorizon()
 	}
-	if prog, ok := b.bind(cell); ok {
-		return prog, nil
-	}
-	return nil, b.faults.diagnostics(1)
+	return prog, ds
 }
 
 func (b *Binder) bind(cell []int64) (*engine.Program, bool) {

@@ -9,6 +9,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
+	"dlock/internal/horizon"
 )
 
 // Family is what an explore block ranges over. Its members are the combinations of its holes' values that "where" lets
@@ -161,7 +162,7 @@ func shortened(words []string) string {
 }
 
 // checkFamily binds every slice that "where" lets pass, reports the faults of the first one that has any, and finds the
-// last tick of them all: the members share one horizon.
+// default horizon, which all members share.
 func (p *Plan) checkFamily(faults *faultList) {
 	f := p.family
 	if f.broken {
@@ -172,7 +173,6 @@ func (p *Plan) checkFamily(faults *faultList) {
 	if len(f.where) > 0 {
 		f.kept = make([]int32, 0, min(f.raw, 1<<10))
 	}
-	var last engine.Tick
 	for i := range f.raw {
 		f.slice(i, choice)
 		keep, known := b.keeps(choice)
@@ -186,12 +186,14 @@ func (p *Plan) checkFamily(faults *faultList) {
 			faults.merge(b.faults)
 			return
 		}
-		last = max(last, b.last)
+		if !p.faulty {
+			b.fillSettings()
+			f.horizon = max(f.horizon, horizon.ForFamily(&b.prog, b.LastClaimTick()))
+		}
 		if f.kept != nil {
 			f.kept = append(f.kept, int32(i))
 		}
 	}
-	f.horizon = last + HorizonSlack
 	if f.Slices() == 0 {
 		faults.add(dsl.CodeHoleValues, p.at, "`where` keeps no member", "There is nothing to explore.", "")
 	}

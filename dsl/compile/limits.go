@@ -1,6 +1,9 @@
 package compile
 
-import "dlock/engine"
+import (
+	"dlock/engine"
+	"dlock/internal/horizon"
+)
 
 // The limits of values. Like those of a file, they are checked before anything of their size is allocated.
 const (
@@ -25,6 +28,6 @@ const (
 	MaxLines = 200_000
 	// MaxCellWork bounds the lines and operations that the cells of a file are computed from, cell by cell: some seconds.
 	MaxCellWork = 4_000_000_000
-	// HorizonSlack is how long after the last scheduled tick retries and watchdogs go on by default.
-	HorizonSlack engine.Tick = 200
+	// HorizonSlack is how long after the last scheduled tick retries and watchdogs go on by default, at least.
+	HorizonSlack engine.Tick = horizon.Slack
 )

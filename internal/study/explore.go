@@ -37,6 +37,8 @@ type Explore struct {
 	Part     *Part  // what another process can go on from
 	States   int64  // kept while counting
 	Branches int64
+
+	ShortHorizon *ShortHorizon
 }
 
 // Failed tells whether a claim of the block failed or is vacuous.
@@ -145,6 +147,7 @@ func (st *Study) sums(p *compile.Plan, ex *explorer, partOnly bool) *Explore {
 func (st *Study) answer(ctx context.Context, p *compile.Plan, ex *explorer, bare bool) (*Explore, error) {
 	t, held := ex.known()
 	e := st.sums(p, ex, false)
+	e.ShortHorizon = shortHorizon(p)
 	// Witnesses are looked for without the caller's context: the slices that hold them are done, and one takes no longer
 	// than it took before.
 	w := witnesses{st: st, plan: p, ex: ex, held: held, free: context.WithoutCancel(ctx)}

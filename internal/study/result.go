@@ -9,6 +9,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
+	"dlock/internal/horizon"
 )
 
 // Value is a let or a setting with the value that it had in a run or cell.
@@ -63,6 +64,8 @@ type Run struct {
 	Settings []Value // every setting, in the language's order
 	// SetsHorizon tells whether the file or the command line sets the horizon.
 	SetsHorizon bool
+	// Cutoff is set if the horizon decided a result.
+	Cutoff *horizon.Cutoff
 	// OwnOrder tells that the schedule leaves the order within a tick open, and only that of the file was played.
 	OwnOrder  bool
 	Lets      []Value // every let, in file order
@@ -156,6 +159,7 @@ type Sweep struct {
 	// Limited counts the cells that stopped at a limit of the engine, and LimitedAt is the first of them.
 	Limited   int64
 	LimitedAt []Value
+	Cut       *CutCell // the first cell whose result the horizon decided
 	Claims    []Claim
 	// Kept holds the cells, in order, if there are at most MaxKeptCells; a larger sweep streams them instead, and so do
 	// those behind many others in one file.

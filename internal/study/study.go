@@ -295,7 +295,7 @@ func run(p *compile.Plan, room bool) (*Run, error) {
 	b := p.Binder()
 	cell := make([]int64, len(p.Axes))
 	p.Cell(0, cell)
-	prog, ds := b.Bind(cell)
+	prog, ds := b.BindShort(cell)
 	if prog == nil {
 		return nil, &ScriptError{ds}
 	}
@@ -320,6 +320,7 @@ func run(p *compile.Plan, room bool) (*Run, error) {
 }
 
 func judged(p *compile.Plan, b *compile.Binder, prog *engine.Program, room bool) *Run {
+	covered := !room || b.ExtendHorizon()
 	r := &Run{Name: p.Name, Line: p.Line, Settings: b.Settings(), SetsHorizon: b.SetsHorizon(), Lets: b.Lets()}
 	if room {
 		r.Record = engine.Run(prog)
@@ -327,6 +328,7 @@ func judged(p *compile.Plan, b *compile.Binder, prog *engine.Program, room bool)
 		r.Record = &engine.Record{Program: prog, Tokens: make([]int64, prog.LockCount()*len(prog.Clients)), Final: engine.None, Limit: engine.LimitEvents}
 	}
 	r.Audit = audit.Judge(r.Record)
+	r.Cutoff = cutoff(b, covered, r.Record, r.Audit)
 	return r
 }
 

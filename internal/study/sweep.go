@@ -90,6 +90,7 @@ func sweep(ctx context.Context, p *compile.Plan, o Options, keep bool, progress 
 	for a := range s.Axes {
 		s.Axes[a].Broken = total.slices[a]
 	}
+	s.Cut = total.cut
 	if total.limited > 0 {
 		s.LimitedAt = workers[0].at(total.limitedAt)
 	}
@@ -119,7 +120,7 @@ func samples(p *compile.Plan, cells []Cell) []Sample {
 		seen[l] = true
 		b, at := p.Binder(), make([]int64, len(p.Axes))
 		p.Cell(int64(i), at)
-		if prog, _ := b.Bind(at); prog != nil { // it was run before
+		if prog, _ := b.BindShort(at); prog != nil { // it was run before
 			out = append(out, Sample{i, judged(p, b, prog, true)})
 		}
 	}
@@ -157,6 +158,7 @@ type tally struct {
 	unbroken  int64
 	limited   int64
 	limitedAt int64
+	cut       *CutCell
 	claims    []claimTally
 	fault     dsl.Diagnostics
 	faultAt   int64
@@ -189,6 +191,9 @@ func (t *tally) merge(o *tally) {
 		t.limitedAt = o.limitedAt
 	}
 	t.limited += o.limited
+	if o.cut != nil && (t.cut == nil || o.cut.index < t.cut.index) {
+		t.cut = o.cut
+	}
 	if o.fault != nil && (t.fault == nil || o.faultAt < t.faultAt) {
 		t.fault, t.faultAt = o.fault, o.faultAt
 	}

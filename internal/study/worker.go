@@ -20,6 +20,7 @@ type worker struct {
 	judge   judge
 	cell    []int64
 	tally   tally
+	covered bool   // the cell's story ends within the engine's limits
 	final   string // of the cell before: neighbours often end alike
 }
 
@@ -85,12 +86,12 @@ func (w *worker) furnish(cells []Cell) {
 // run computes a cell into the worker's record and report.
 func (w *worker) run(i int64) bool {
 	w.plan.Cell(i, w.cell)
-	prog, ds := w.binder.Bind(w.cell)
+	prog, ds := w.binder.BindShort(w.cell)
 	if prog == nil {
 		w.tally.fault, w.tally.faultAt = ds, i
 		return false
 	}
-	w.machine.Run(prog, &w.rec)
+	w.covered = runCell(w.binder, prog, w.machine, &w.rec)
 	w.auditor.Judge(&w.rec, &w.rep)
 	return true
 }
@@ -115,6 +116,7 @@ func (w *worker) do(i int64, into *Cell) {
 	} else {
 		ok = w.judgeClaims(i)
 		w.countLaws(i)
+		w.noteCutoff(i)
 	}
 	if into == nil {
 		return
@@ -208,7 +210,7 @@ func (w *worker) verdict(k int, t *claimTally, limited bool) Claim {
 	if len(out.Cells) > 0 && c.expect.Kind == dsl.ClaimLaw && c.law == audit.DoubleBelief {
 		b := w.plan.Binder() // the worker's own is used again, and a run keeps its program
 		w.plan.Cell(t.first[0], w.cell)
-		if prog, _ := b.Bind(w.cell); prog != nil {
+		if prog, _ := b.BindShort(w.cell); prog != nil {
 			out.Cells[0].Run = judged(w.plan, b, prog, true)
 		}
 	}

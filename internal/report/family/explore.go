@@ -95,6 +95,7 @@ func Members(n *big.Int) string {
 
 // incomplete says first of all that not everything was looked at.
 func incomplete(p *page.Page, e *study.Explore) {
+	horizonNote(p, shortHorizon(e))
 	if e.Stopped == "" {
 		return
 	}

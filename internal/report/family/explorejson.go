@@ -32,6 +32,7 @@ type jsonExplore struct {
 	Witness  page.Object  `json:"witness"` // by law that is broken: the smallest member
 	Border   *jsonBorder  `json:"border"`  // null if there is none to draw
 	Expects  []run.Expect `json:"expects"`
+	Cutoff   string       `json:"cutoff,omitempty"` // what the horizon may have decided
 }
 
 type jsonHole struct {
@@ -78,7 +79,7 @@ func ExploreObject(e *study.Explore, only []audit.Law) any {
 		Name: e.Name, Kind: "explore", Line: e.Line, Settings: words.SettingsJSON(e.Settings), Holes: make([]jsonHole, len(e.Holes)),
 		Ties: e.Ties, Complete: e.Stopped == "", Stopped: e.Stopped, How: "counted", Slices: e.Slices, Done: e.Done,
 		Members: e.Members.String(), Clean: e.Clean.String(), Broken: page.Object{}, Classes: make([]jsonClass, len(e.Classes)),
-		Witness: page.Object{}, Expects: run.ExpectsJSON(e.Claims),
+		Witness: page.Object{}, Expects: run.ExpectsJSON(e.Claims), Cutoff: shortHorizon(e),
 	}
 	if e.Walked {
 		out.How = "walked"

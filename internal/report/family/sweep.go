@@ -61,6 +61,7 @@ func sweepSize(s *study.Sweep) string {
 func QuietSweep(p *page.Page, s *study.Sweep, o words.Options) {
 	p.Heading(page.Bold.Say(sweepName(s)))
 	p.Para(page.Say(words.Count(s.Cells, "cell") + ": " + brokenIn(s) + "."))
+	horizonNote(p, cutCell(s))
 	run.Claims(p, s.Claims, o)
 }
 
@@ -100,6 +101,7 @@ func SweepPage(p *page.Page, script *dsl.Script, s *study.Sweep, o words.Options
 		p.Para(page.Bad.Say(words.Count(s.Limited, "cell")), page.Say(" stopped early at a limit, so nothing is known about them; the first is "+
 			words.CellName(s.LimitedAt)+"."))
 	}
+	horizonNote(p, cutCell(s))
 	sweepLaws(p, s, signed, mapped, o)
 	run.Claims(p, s.Claims, o)
 }

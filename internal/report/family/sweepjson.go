@@ -33,6 +33,7 @@ type jsonSweep struct {
 	Limited int64        `json:"limited"` // cells that a limit stopped early
 	Cells   []jsonCell   `json:"cells"`   // empty if there are too many to keep
 	Expects []run.Expect `json:"expects"`
+	Cutoff  string       `json:"cutoff,omitempty"` // what the horizon decided
 }
 
 type jsonAxis struct {
@@ -52,7 +53,7 @@ type jsonCell struct {
 // SweepObject gives a sweep as JSON has it.
 func SweepObject(s *study.Sweep) any {
 	out := jsonSweep{Name: s.Name, Kind: "sweep", Line: s.Line, Size: s.Cells, Clean: s.Clean, Limited: s.Limited, Broken: words.CountsJSON(&s.Broken, s.Beside),
-		Axes: axesJSON(s.Axes), Cells: make([]jsonCell, len(s.Kept)), Expects: run.ExpectsJSON(s.Claims)}
+		Axes: axesJSON(s.Axes), Cells: make([]jsonCell, len(s.Kept)), Expects: run.ExpectsJSON(s.Claims), Cutoff: cutCell(s)}
 	for i := range s.Kept {
 		c := &s.Kept[i]
 		cell := jsonCell{At: words.ValuesJSON(c.At), Final: words.Plain(c.Final), Counts: words.CountsJSON(&c.Counts, s.Beside), OK: c.OK, Limit: words.LimitWord(c.Limit), Blocked: page.Object{}}

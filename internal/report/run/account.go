@@ -14,7 +14,7 @@ func (t *Teller) account() string {
 	if t.Record.Limit != engine.NoLimit {
 		return t.Verdict()
 	}
-	return words.Join([]string{t.effects(), t.data(), t.blame(), t.waiting()}, " ")
+	return words.Join([]string{t.effects(), t.data(), t.blame(), t.waiting(), t.cutoff}, " ")
 }
 
 // data says what the final value is and how it came about.

@@ -16,6 +16,7 @@ type jsonRun struct {
 	Lets     page.Object `json:"lets"`
 	Final    string      `json:"final"`
 	Verdict  string      `json:"verdict"`
+	Cutoff   string      `json:"cutoff,omitempty"` // what the horizon decided
 	Numbers
 	Findings []Finding     `json:"findings"`
 	Votes    []jsonVote    `json:"votes"` // those that took time or were lost

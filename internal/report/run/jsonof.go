@@ -23,7 +23,7 @@ func (t *Teller) object() jsonRun {
 	out := jsonRun{
 		Kind: "run", Horizon: rec.Program.Settings.Horizon, Final: t.Final(),
 		Settings: words.ValuesJSON(nil), Lets: words.ValuesJSON(nil), Expects: []Expect{},
-		Verdict: t.Verdict(), Numbers: t.Numbers(),
+		Verdict: t.Verdict(), Cutoff: t.cutoff, Numbers: t.Numbers(),
 	}
 	out.Limit = words.LimitWord(rec.Limit)
 	if len(t.parts) > 0 { // the lists are those of the parts

@@ -146,6 +146,9 @@ func (t *Teller) verdicts() []string {
 	if round := t.circle(); round != "" {
 		said = append(said, "Deadlock: "+round+".")
 	}
+	if t.cutoff != "" {
+		said = append(said, t.cutoff)
+	}
 	return said
 }
 

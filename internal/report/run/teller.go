@@ -36,11 +36,12 @@ func (t *Teller) untended(of facts.Upkeep, renewals string, m engine.Moment, una
 // Teller tells one run in sentences.
 type Teller struct {
 	*facts.Trace
-	parts []*Teller // for each resource, where there are several
-	part  *part     // of one of these
+	parts  []*Teller // for each resource, where there are several
+	part   *part     // of one of these
+	cutoff string
 }
 
 // Tell gives the teller of a run.
 func Tell(r *study.Run) *Teller {
-	return &Teller{Trace: facts.New(r.Record, r.Audit), parts: tellParts(r)}
+	return &Teller{Trace: facts.New(r.Record, r.Audit), parts: tellParts(r), cutoff: Cutoff(r.Cutoff, r.Record.Program.Clients)}
 }

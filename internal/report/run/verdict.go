@@ -16,7 +16,7 @@ func (t *Teller) Verdict() string {
 	if l := t.Record.Limit; l != engine.NoLimit {
 		return "The run stopped early at a limit (" + words.LimitWord(l) + "). Its end is not known." + t.shorter()
 	}
-	return words.Join([]string{t.effects(), t.briefData(), t.briefFault(), t.waiting()}, " ")
+	return words.Join([]string{t.effects(), t.briefData(), t.briefFault(), t.waiting(), t.cutoff}, " ")
 }
 
 // shorter says how a run that a limit stopped can come to its end, where polls or renewals fill it.

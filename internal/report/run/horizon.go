@@ -1,0 +1,34 @@
+package run
+
+import (
+	"dlock/internal/horizon"
+	"dlock/internal/report/words"
+)
+
+// Cutoff says that the horizon decided a result, and what a longer one changes. It returns "" for nil.
+func Cutoff(c *horizon.Cutoff, clients []string) string {
+	if c == nil {
+		return ""
+	}
+	cuts := "`horizon " + words.Tick(c.At) + "` cuts this run short"
+	if c.Longer == 0 {
+		return cuts + ", and what would follow is not known: it takes more retries or renewals than one run may have. Use longer periods or fewer servers."
+	}
+	var changes []string
+	if e := c.Event; e != nil {
+		changes = append(changes, clients[e.Client]+"'s "+e.Verb.String()+" ends as "+e.Outcome.String()+" at "+words.Tick(e.At.Tick))
+	}
+	if c.Final {
+		changes = append(changes, "the final value differs")
+	}
+	if n := len(c.Broken); n > 0 {
+		changes = append(changes, words.LawList(c.Broken)+words.Plural(n, " is", " are")+" broken")
+	}
+	if n := len(c.Unbroken); n > 0 {
+		changes = append(changes, words.LawList(c.Unbroken)+words.Plural(n, " is", " are")+" not broken")
+	}
+	if c.Observed > 0 {
+		changes = append(changes, "renewals go on until the claim at "+words.Tick(c.Observed))
+	}
+	return cuts + ": with `horizon " + words.Tick(c.Longer) + "`, " + words.List(changes, "and") + "."
+}
