@@ -53,10 +53,10 @@ func TestMoreFindingsThanAreKept(t *testing.T) {
 	}
 }
 
-// A line that fires twice: at its first end the lock is about to become free once more, at its second it no longer is.
+// A line that fires twice: at the horizon the lock is about to become free once more, at the second firing it no longer is.
 func TestDeadlockLooksAtTheLastTrialOfALine(t *testing.T) {
 	p := &engine.Program{
-		Settings: engine.Settings{Servers: 1, Quorum: 1, Leases: true, OwnerCheck: true, Horizon: 10},
+		Settings: engine.Settings{Servers: 1, Quorum: 1, Leases: true, OwnerCheck: true, Horizon: 4},
 		Clients:  []string{"A", "B", "C"}, Owners: []string{"A", "B", "C"},
 		Roots: []int32{0, 1, 2, 3},
 		Steps: []engine.Step{

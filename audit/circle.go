@@ -7,84 +7,36 @@ import (
 	"dlock/engine"
 )
 
-// circles looks for clients that wait for each other over several locks. A lease that a watchdog renews ends for an asker like any
-// other, since its client releases it some day; but a client that itself waits for ever never gets there. So the leases that such a
-// client's watchdog keeps are without end, too: that is the circle of waiting of Coffman and others, "System Deadlocks" (1971).
+// circles judges deadlock over several locks: a client that waits for ever for one lock never releases the others that it keeps
+// renewed. That is the circular wait of Coffman and others, "System Deadlocks" (1971).
 func (a *Auditor) circles(rec *engine.Record, into *Report) {
-	if rec.Program.LockCount() == 1 || !slices.ContainsFunc(rec.Trials, func(t engine.Trial) bool { return a.stillAsking(&t) }) {
+	if rec.Program.LockCount() == 1 || !a.blockWaiters(rec) {
 		return
 	}
-	clients, locks := len(rec.Program.Clients), rec.Program.LockCount()
-	// Begin with all that watchdogs keep, and take out what is kept by a client that does get on.
-	kept := make([]bool, clients*locks)
-	for i, p := range into.Parts {
-		if speaksFor(into.Parts, i) {
-			watched(&p.Record.Record, kept[int(p.Record.Lock)*clients:][:clients])
-		}
-	}
 	var waits []Wait
-	for again := true; again; {
+	for again := true; again; again = a.unblock() {
 		waits = waits[:0]
 		for i, p := range into.Parts {
 			if speaksFor(into.Parts, i) {
-				a.kept = kept[int(p.Record.Lock)*clients:][:clients]
 				waits = a.waitsIn(p, waits)
 			}
 		}
-		again = false
-		for i := range kept {
-			client, lock := int32(i%clients), int32(i/clients)
-			if kept[i] && !slices.ContainsFunc(waits, func(w Wait) bool { return w.Client == client && w.Lock != lock }) {
-				kept[i], again = false, true
-			}
-		}
 	}
-	if slices.Contains(kept, true) {
-		a.judgeKept(into, kept, clients)
-	}
-	a.kept = a.kept[:0]
 	into.Circle = circle(waits)
-}
-
-// judgeKept judges deadlock again in the parts where leases are kept for ever.
-func (a *Auditor) judgeKept(into *Report, kept []bool, clients int) {
 	for _, p := range into.Parts {
-		a.kept = kept[int(p.Record.Lock)*clients:][:clients]
-		r := &p.Report
-		if r.Counts[Deadlock] > 0 || !slices.Contains(a.kept, true) {
-			continue
+		if r := &p.Report; r.Counts[Deadlock] == 0 && a.findRenewals(&p.Record.Record) {
+			a.reportStuck(&p.Record.Record, r)
+			slices.SortStableFunc(r.Findings, func(x, y Finding) int { return cmp.Compare(x.Law, y.Law) })
 		}
-		a.findCrashes(&p.Record.Record)
-		a.deadlock(&p.Record.Record, r)
-		slices.SortStableFunc(r.Findings, func(x, y Finding) int { return cmp.Compare(x.Law, y.Law) })
-	}
-}
-
-// watched marks the clients whose watchdog still renews a lease of the part when the run ends: it outlasts the gap between two
-// renewals, and nobody stopped it.
-func watched(rec *engine.Record, kept []bool) {
-	for i := range rec.Events {
-		e := &rec.Events[i]
-		s := &rec.Program.Steps[e.Step]
-		switch {
-		case e.Client == engine.None:
-		case e.Outcome == engine.Granted && s.Watchdog > 0:
-			kept[e.Client] = s.TTL > s.Watchdog && rec.Program.Settings.Leases
-		case e.Verb == engine.Release || e.Verb == engine.WatchdogStop || e.Verb == engine.Crash ||
-			e.Verb == engine.ClientRestart:
-			kept[e.Client] = false
-		}
-	}
-	if len(rec.Program.Sessions) > 0 {
-		keptBySession(rec, kept)
 	}
 }
 
 // waitsIn adds who waits for ever for the part's lock, and for each somebody whose lease is in its way.
 func (a *Auditor) waitsIn(p *Part, waits []Wait) []Wait {
 	rec := &p.Record.Record
-	a.findCrashes(rec)
+	a.findRenewals(rec)
 	a.eachStuck(rec, func(t *engine.Trial, _ int32) bool {
+		a.confirmed[t.Client] = true
 		for i := range a.slots {
 			s := &a.slots[i]
 			if lets, _ := a.lets(s, rec, &a.who, engine.Forever); s.asked && !lets {

@@ -1,6 +1,10 @@
 package audit
 
-import "dlock/engine"
+import (
+	"slices"
+
+	"dlock/engine"
+)
 
 // deadlock: a living client with retry still asks at the horizon, and nothing that still happens would free a quorum
 // of the servers that it asks. Counted in runs: a run has one or none.
@@ -10,7 +14,51 @@ import "dlock/engine"
 // come are leases that end, servers that restart and lines of the file after the horizon. What stays in the way is a
 // lease without end, a frozen clock, or a server that stays down; the client's own lease too, unless a second acquire by
 // the holder is granted. A client that is cut off is starved and not deadlocked: the lock is free.
+//
+// A lease that is renewed in the background has no end if its client cannot release it; see renewal.
 func (a *Auditor) deadlock(rec *engine.Record, into *Report) {
+	if !a.blockWaiters(rec) {
+		return
+	}
+	a.findRenewals(rec)
+	holderWaits := func(r renewal) bool { return r.next > 0 && r.holder != engine.None && a.waitsForEver[r.holder] }
+	for again := slices.ContainsFunc(a.renewals, holderWaits); again; again = a.unblock() {
+		a.eachStuck(rec, func(t *engine.Trial, _ int32) bool {
+			a.confirmed[t.Client] = true
+			return true
+		})
+	}
+	a.reportStuck(rec, into)
+}
+
+// blockWaiters assumes that every client that asks at the horizon waits for ever, and tells whether there is one. Rounds of unblock
+// then shrink that set to the largest one that sustains itself.
+func (a *Auditor) blockWaiters(rec *engine.Record) (some bool) {
+	clients := len(rec.Program.Clients)
+	for i := range rec.Trials {
+		if t := &rec.Trials[i]; a.stillAsking(t) {
+			if !some {
+				a.waitsForEver, a.confirmed = cleared(a.waitsForEver, clients), cleared(a.confirmed, clients)
+			}
+			a.waitsForEver[t.Client], some = true, true
+		}
+	}
+	return some
+}
+
+// unblock drops the clients that the last round did not confirm, and tells whether there were any.
+func (a *Auditor) unblock() (changed bool) {
+	for c := range a.waitsForEver {
+		if a.waitsForEver[c] && !a.confirmed[c] {
+			a.waitsForEver[c], changed = false, true
+		}
+	}
+	clear(a.confirmed)
+	return changed
+}
+
+// reportStuck records the first trial that is stuck as the deadlock of the run.
+func (a *Auditor) reportStuck(rec *engine.Record, into *Report) {
 	a.eachStuck(rec, func(t *engine.Trial, i int32) bool {
 		into.found(Deadlock)
 		f := breach(Deadlock, t.Ended.Tick)
@@ -103,7 +151,7 @@ func (a *Auditor) orderSlots(rec *engine.Record) {
 	a.spare = a.inOrder(a.spare)
 }
 
-// stuck tells whether, from the end of a trial to the end of time, there is no moment at which a quorum of the servers
+// stuck tells whether, from the horizon to the end of time, there is no moment at which a quorum of the servers
 // that it asks is free for it. Between two changes a server can only become free, by its clock or the asker's, so it is
 // enough to look at the last moment before each change, and at the end of time.
 func (a *Auditor) stuck(rec *engine.Record, trial int32) bool {
@@ -124,7 +172,7 @@ func (a *Auditor) stuck(rec *engine.Record, trial int32) bool {
 			a.at(s)[i].asked = true
 		}
 	}
-	a.who = asker{client: t.Client, owner: ownerOf(rec, t.Client), ttl: step.TTL, quorum: step.Quorum, shared: step.Shared, steal: step.Steal, since: t.Ended}
+	a.who = asker{client: t.Client, owner: ownerOf(rec, t.Client), ttl: step.TTL, quorum: step.Quorum, shared: step.Shared, steal: step.Steal}
 	who := &a.who
 	if step.Wait {
 		who.owner = sessionOwner(rec, trial)
@@ -133,9 +181,11 @@ func (a *Auditor) stuck(rec *engine.Record, trial int32) bool {
 		who.ttl = engine.Forever
 	}
 
+	// A trial ends at its last poll, which can be long before the horizon. A chance in between is one that it missed.
+	from := later(t.Ended, engine.Moment{Tick: p.Settings.Horizon})
 	for i := range a.spare {
 		e := &a.spare[i]
-		if t.Ended.Before(e.at) && (i == 0 || a.spare[i-1].at != e.at) && a.free(rec, who, e.at.Tick) {
+		if from.Before(e.at) && (i == 0 || a.spare[i-1].at != e.at) && a.free(rec, who, e.at.Tick) {
 			return false
 		}
 		a.change(rec, who, e)
@@ -151,7 +201,6 @@ type asker struct {
 	quorum engine.Tick // as in the step
 	shared bool
 	steal  bool
-	since  engine.Moment
 	clock  engine.Clock
 }
 
@@ -265,11 +314,11 @@ func (a *Auditor) lets(s *slot, rec *engine.Record, who *asker, now engine.Tick)
 	if l.Owner == who.owner {
 		together = set.Reentrant && (who.shared || !l.Shared)
 	}
-	if len(a.kept) > 0 && a.kept[l.Client] && (l.Ended == engine.RanOut || set.Judge == engine.JudgeObserved && l.Ended == engine.Open) && who.since.Before(l.End) {
-		return together, true
-	}
 	var clock, end engine.Tick
 	over := s.over
+	if next, ok := a.keptForEver(s.lease); ok {
+		now, over = min(now, next), false // it is never older than just before a renewal
+	}
 	switch set.Judge {
 	case engine.JudgeCaller:
 		clock, end = who.clock.At(now), l.Stamp

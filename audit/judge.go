@@ -10,48 +10,52 @@ import (
 // Auditor judges records one after the other and keeps its working memory between them, so that a sweep of millions of
 // cells allocates only while the records still grow. The zero value is ready; one Auditor serves one goroutine.
 type Auditor struct {
-	edges    []edge    // of the promises, in order of time; overlap and double-hold read them
-	spare    []edge    // of the stays, of the ends of stretches, and of what keeps servers busy, one after the other
-	on, off  []edge    // noted for inOrder
-	live     []int32   // by client and server: how many intervals are open there
-	count    []int32   // by client: servers that count for it
-	open     []int32   // by client: its open stretch, or engine.None
-	down     []int32   // by server: how many crashes are open
-	touched  []int32   // clients whose count moved at the moment being looked at
-	mark     []bool    // by client: is it in touched
-	stays    []stay    // who was let into which lease
-	held     []stretch // a quorum of living leases
-	promised []stretch // a quorum of promises
-	believed []stretch
-	last     []int32  // by client: its latest interval or stretch
-	met      []uint64 // by client: the set of clients that it met
-	active   []uint64 // the set of clients inside a stretch
-	shared   bool     // the lock may be shared
-	newest   []int32  // the accepted writes with the highest tokens, one for each permit, ascending
-	landed   []int32  // writes in the order in which the resource decided them
-	lawful   []bool   // by write: was its client the holder when it was applied
-	until    []engine.Moment
-	done     []int32 // by name of an effect: the last time it was carried out
-	pending  []int32 // accepted writes that nothing made vanish yet
-	grants   []int32
-	votes    []int32         // by attempt: votes cast and kept
-	heard    []int32         // by attempt: votes heard
-	need     []int32         // by client: how many servers make its quorum
-	crashed  []engine.Moment // by client: its last crash
-	granted  []bool          // by client: it was granted once
-	wants    []want          // by trial
-	tries    []try
-	first    []int32 // by client: its first entry in tries
-	waits    []Interval
-	deeds    []deed
-	pairs    []pair
-	latest   []int32 // by step: its trial that was the last to end at the horizon
-	slots    []slot  // by server*places+place
-	places   int32
-	who      asker
-	kept     []bool // by client: its lease is renewed for ever; empty where there is one lock
-	starved  []bool // by client
-	moments  []engine.Moment
+	edges        []edge    // of the promises, in order of time; overlap and double-hold read them
+	spare        []edge    // of the stays, of the ends of stretches, and of what keeps servers busy, one after the other
+	on, off      []edge    // noted for inOrder
+	live         []int32   // by client and server: how many intervals are open there
+	count        []int32   // by client: servers that count for it
+	open         []int32   // by client: its open stretch, or engine.None
+	down         []int32   // by server: how many crashes are open
+	touched      []int32   // clients whose count moved at the moment being looked at
+	mark         []bool    // by client: is it in touched
+	stays        []stay    // who was let into which lease
+	held         []stretch // a quorum of living leases
+	promised     []stretch // a quorum of promises
+	believed     []stretch
+	last         []int32  // by client: its latest interval or stretch
+	met          []uint64 // by client: the set of clients that it met
+	active       []uint64 // the set of clients inside a stretch
+	shared       bool     // the lock may be shared
+	newest       []int32  // the accepted writes with the highest tokens, one for each permit, ascending
+	landed       []int32  // writes in the order in which the resource decided them
+	lawful       []bool   // by write: was its client the holder when it was applied
+	until        []engine.Moment
+	done         []int32 // by name of an effect: the last time it was carried out
+	pending      []int32 // accepted writes that nothing made vanish yet
+	grants       []int32
+	votes        []int32         // by attempt: votes cast and kept
+	heard        []int32         // by attempt: votes heard
+	need         []int32         // by client: how many servers make its quorum
+	crashed      []engine.Moment // by client: its last crash
+	granted      []bool          // by client: it was granted once
+	wants        []want          // by trial
+	tries        []try
+	first        []int32 // by client: its first entry in tries
+	waits        []Interval
+	deeds        []deed
+	pairs        []pair
+	latest       []int32 // by step: its trial that was the last to end at the horizon
+	slots        []slot  // by server*places+place
+	places       int32
+	who          asker
+	renewers     []renewer
+	renewals     []renewal // by lease; empty if nothing is renewed at the horizon
+	outages      []outage
+	waitsForEver []bool // by client: it is taken to wait for ever, and so never releases
+	confirmed    []bool // by client: it does wait for ever, if those never release
+	starved      []bool // by client
+	moments      []engine.Moment
 }
 
 // Judge judges one record.
@@ -64,7 +68,7 @@ func Judge(rec *engine.Record) *Report {
 // Judge judges rec and overwrites into, whose slices are used again.
 func (a *Auditor) Judge(rec *engine.Record, into *Report) {
 	*into = Report{Findings: into.Findings[:0], Holders: into.Holders[:0], Blocked: into.Blocked[:0], Parts: into.Parts[:0]}
-	a.kept, a.starved = a.kept[:0], cleared(a.starved, len(rec.Program.Clients))
+	a.starved = cleared(a.starved, len(rec.Program.Clients))
 	if rec.Program.ResourceCount() > 1 {
 		a.judgeParts(rec, into)
 		return

@@ -21,7 +21,7 @@ func (a *Auditor) orphan(rec *engine.Record, into *Report) {
 		if v.Heard != engine.Forever {
 			a.heard[v.Attempt]++
 		}
-		if !v.Returned && !v.Freed {
+		if !givenBack(v) {
 			a.votes[v.Attempt]++
 		}
 	}
@@ -51,3 +51,6 @@ func (a *Auditor) orphan(rec *engine.Record, into *Report) {
 	}
 	into.inTime(Orphan)
 }
+
+// givenBack tells whether a hand-back or a release ended the lease of a vote.
+func givenBack(v *engine.Vote) bool { return v.Returned && !v.Late || v.Freed }

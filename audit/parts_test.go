@@ -82,29 +82,14 @@ func TestCirclesAgreeWithATwin(t *testing.T) {
 	for seed := range uint64(programs) {
 		rec := engine.Run(greedy(seed))
 		rep := Judge(rec)
-		var held []hold
-		for i, p := range rep.Parts {
-			for c := range clientsOf(rec) {
-				if speaksFor(rep.Parts, i) && twinWatches(&p.Record.Record, c) && len(held) < 8 {
-					held = append(held, hold{i, c})
-				}
-			}
+		var locks []*engine.Record
+		for _, p := range rep.Parts {
+			locks = append(locks, &p.Record.Record)
 		}
-		forever := map[hold]bool{}
-		for set := range 1 << len(held) {
-			kept := map[hold]bool{}
-			for i, h := range held {
-				kept[h] = set>>i&1 != 0
-			}
-			if !slices.ContainsFunc(held, func(h hold) bool { return kept[h] && !waitsElsewhere(rep, kept, h) }) {
-				for h := range kept {
-					forever[h] = forever[h] || kept[h]
-				}
-			}
-		}
+		forever := twinKept(locks...)
 		stuck := false
 		for i, p := range rep.Parts {
-			want := speaksFor(rep.Parts, i) && twinDeadlock(renewedForEver(rep, forever, i))
+			want := speaksFor(rep.Parts, i) && len(twinStuck(locks[i], forever[i])) > 0
 			if got := p.Report.Counts[Deadlock] > 0; speaksFor(rep.Parts, i) && got != want {
 				t.Fatalf("seed %d: deadlock at lock %d: %v, the twin says %v", seed, i, got, want)
 			}
@@ -124,8 +109,8 @@ func TestCirclesAgreeWithATwin(t *testing.T) {
 		if rep.Circle != nil {
 			circles++
 		}
-		for _, on := range forever {
-			if on {
+		for _, leases := range forever {
+			if len(leases) > 0 {
 				byWatchdogs++
 				break
 			}
@@ -174,74 +159,6 @@ func greedy(seed uint64) *engine.Program {
 	}
 	p.Owners = p.Clients
 	return p
-}
-
-// hold is a part and a client whose watchdog renews a lease of it.
-type hold struct {
-	part   int
-	client int32
-}
-
-func twinWatches(rec *engine.Record, client int32) bool {
-	on := false
-	for _, e := range rec.Events {
-		if e.Client != client {
-			continue
-		}
-		switch s := rec.Program.Steps[e.Step]; e.Verb {
-		case engine.Acquire:
-			if e.Outcome == engine.Granted && s.Watchdog > 0 {
-				on = rec.Program.Settings.Leases && s.TTL > s.Watchdog
-			}
-		case engine.Release, engine.WatchdogStop, engine.Crash:
-			on = false
-		}
-	}
-	return on
-}
-
-// waitsElsewhere tells whether the client of a lease waits for ever at another lock, if some leases are renewed for ever.
-func waitsElsewhere(rep *Report, kept map[hold]bool, h hold) bool {
-	for i := range rep.Parts {
-		if rep.Parts[i].Record.Lock == rep.Parts[h.part].Record.Lock {
-			continue
-		}
-		rec := renewedForEver(rep, kept, i)
-		rec.Trials = slices.DeleteFunc(slices.Clone(rec.Trials), func(t engine.Trial) bool { return t.Client != h.client })
-		if len(rec.Trials) > 0 && twinDeadlock(rec) {
-			return true
-		}
-	}
-	return false
-}
-
-// renewedForEver gives the record of a part in which some clients' last leases have no end.
-func renewedForEver(rep *Report, kept map[hold]bool, part int) *engine.Record {
-	rec := rep.Parts[part].Record.Record
-	horizon := engine.Moment{Tick: engine.Forever}
-	for _, t := range rec.Trials {
-		if t.End == engine.TrialHorizon {
-			horizon = sooner(horizon, t.Ended)
-		}
-	}
-	rec.Leases, rec.Editions, rec.Sights = slices.Clone(rec.Leases), slices.Clone(rec.Editions), slices.Clone(rec.Sights)
-	for i := range rec.Editions {
-		if l := &rec.Leases[rec.Editions[i].Lease]; kept[hold{part, l.Client}] && l.Ended == engine.Open {
-			rec.Editions[i].TTL = engine.Forever
-		}
-	}
-	for i := range rec.Sights {
-		if s := &rec.Sights[i]; s.Edition != engine.None && rec.Editions[s.Edition].TTL == engine.Forever {
-			s.Over = engine.Forever
-		}
-	}
-	for i := range rec.Leases {
-		l := &rec.Leases[i]
-		if kept[hold{part, l.Client}] && l.Ended == engine.RanOut && horizon.Before(l.End) {
-			l.End, l.Stamp = l.Gone, engine.Forever
-		}
-	}
-	return &rec
 }
 
 // TestLocksThatNothingConnectsAreWorldsOfTheirOwn gives each lock clients of its own: what happens at one is what happens where

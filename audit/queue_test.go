@@ -49,7 +49,7 @@ func TestNobodyStandsBeforeAFreeLock(t *testing.T) {
 					t.Fatalf("seed %d: client %d has its turn at %d and loses its place at %d", seed, p.Client, p.Turn.Tick, p.End.Tick)
 				}
 				for now := p.Turn.Tick; now < p.End.Tick && rec.Program.Settings.Judge == engine.JudgeServer; now++ {
-					if !twinFree(rec, &rec.Trials[rec.Attempts[p.Attempt].Trial], endOf(now)) {
+					if !twinFree(rec, nil, &rec.Trials[rec.Attempts[p.Attempt].Trial], endOf(now)) {
 						t.Fatalf("seed %d: the turn of client %d, from %d, runs out although the lock is not free at %d", seed, p.Client, p.Turn.Tick, now)
 					}
 				}
@@ -67,7 +67,7 @@ func TestNobodyStandsBeforeAFreeLock(t *testing.T) {
 				continue // or its session is over at a server that is free
 			}
 			waits++
-			if twinFree(rec, &rec.Trials[rec.Attempts[first.Attempt].Trial], endOf(now)) {
+			if twinFree(rec, nil, &rec.Trials[rec.Attempts[first.Attempt].Trial], endOf(now)) {
 				t.Fatalf("seed %d: client %d waits at %d for a lock that is free", seed, first.Client, now)
 			}
 		}

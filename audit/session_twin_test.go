@@ -12,7 +12,7 @@ import (
 func twinOutlived(rec *engine.Record, attempt int32, quorum int) engine.Moment {
 	var moved []engine.Moment
 	for _, v := range rec.Votes {
-		if v.Attempt != attempt || v.Lease == engine.None || v.Returned || twinReleased(rec, v.Lease) {
+		if v.Attempt != attempt || v.Lease == engine.None || twinHandedBack(rec, &v) || twinReleased(rec, v.Lease) {
 			continue
 		}
 		first := engine.Never()

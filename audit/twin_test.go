@@ -341,8 +341,10 @@ func twinStarvation(rec *engine.Record) []key {
 	return out
 }
 
-// twinDeadlock tries every moment of every tick, and one so far away that all clocks which run have passed everything.
-func twinDeadlock(rec *engine.Record) bool {
+// twinStuck returns the clients that wait for ever, if the given leases are renewed for ever.
+// It tries every moment of every tick, and one so far away that all clocks which run have passed everything.
+func twinStuck(rec *engine.Record, kept map[int]engine.Tick) map[int32]bool {
+	stuck := map[int32]bool{}
 	var moments []engine.Moment
 	for _, l := range rec.Leases {
 		moments = append(moments, l.Start, l.End, l.Gone)
@@ -358,19 +360,20 @@ func twinDeadlock(rec *engine.Record) bool {
 		if !twinWaits(rec, &t) {
 			continue
 		}
-		if twinFree(rec, &t, t.Ended) {
+		from := later(t.Ended, engine.Moment{Tick: rec.Program.Settings.Horizon})
+		if twinFree(rec, kept, &t, from) {
 			continue
 		}
 		if !slices.ContainsFunc(moments, func(m engine.Moment) bool {
-			return m.Tick != engine.Forever && t.Ended.Before(m) && twinFree(rec, &t, m)
+			return m.Tick != engine.Forever && from.Before(m) && twinFree(rec, kept, &t, m)
 		}) {
-			return true
+			stuck[t.Client] = true
 		}
 	}
-	return false
+	return stuck
 }
 
-func twinFree(rec *engine.Record, t *engine.Trial, m engine.Moment) bool {
+func twinFree(rec *engine.Record, kept map[int]engine.Tick, t *engine.Trial, m engine.Moment) bool {
 	p := rec.Program
 	step := p.Steps[t.Step]
 	asked := p.ServerIDs[step.Servers.Lo:step.Servers.Hi]
@@ -379,7 +382,7 @@ func twinFree(rec *engine.Record, t *engine.Trial, m engine.Moment) bool {
 		if len(asked) > 0 && !slices.Contains(asked, s) || !twinUp(rec, s, m) {
 			continue
 		}
-		if twinRefuses(rec, t, s, m) {
+		if twinRefuses(rec, kept, t, s, m) {
 			no++
 		} else {
 			yes++
@@ -396,17 +399,21 @@ func twinFree(rec *engine.Record, t *engine.Trial, m engine.Moment) bool {
 
 // twinRefuses asks each lease that the server still knows. One that is the asker's own decides alone; of the others, one is enough to
 // refuse a lock without permits, and it takes one for each permit otherwise.
-func twinRefuses(rec *engine.Record, t *engine.Trial, server int32, m engine.Moment) bool {
+func twinRefuses(rec *engine.Record, kept map[int]engine.Tick, t *engine.Trial, server int32, m engine.Moment) bool {
 	step := rec.Program.Steps[t.Step]
 	if step.Steal {
 		return false
 	}
 	refuse := 0
-	for _, l := range rec.Leases {
+	for i, l := range rec.Leases {
 		if l.Server != server || !within(m, l.Start, l.Gone) {
 			continue
 		}
-		lives, closed := twinStands(rec, t, &l, m)
+		at := m
+		if next, ok := kept[i]; ok {
+			at = sooner(m, endOf(next)) // it never gets older than that
+		}
+		lives, closed := twinStands(rec, t, &l, at)
 		switch own := l.Owner == twinOwner(rec, t); {
 		case lives && own:
 			return !rec.Program.Settings.Reentrant || l.Shared && !step.Shared
@@ -477,9 +484,13 @@ func twinOwner(rec *engine.Record, of *engine.Trial) int32 {
 		}
 		return s.Owner
 	}
-	for _, t := range rec.Trials {
-		if t.Client == of.Client {
-			owner = rec.Program.Steps[t.Step].Owner
+	for i, t := range rec.Trials {
+		if t.Client != of.Client {
+			continue
+		}
+		owner = rec.Program.Steps[t.Step].Owner
+		if a := slices.IndexFunc(rec.Attempts, func(a engine.Attempt) bool { return a.Trial == int32(i) }); a >= 0 && rec.Attempts[a].Session > 0 {
+			owner = rec.Program.Sessions[rec.Attempts[a].Session-1]
 		}
 	}
 	return owner
@@ -557,7 +568,7 @@ func twinOrphan(rec *engine.Record) []key {
 			if v.Heard != engine.Forever {
 				heard++
 			}
-			if !v.Returned && !twinReleased(rec, v.Lease) {
+			if !twinHandedBack(rec, &v) && !twinReleased(rec, v.Lease) {
 				kept++
 			}
 		}
@@ -568,6 +579,12 @@ func twinOrphan(rec *engine.Record) []key {
 		}
 	}
 	return out
+}
+
+// twinHandedBack tells whether a hand-back ended the lease of a vote, or the lease was asked for no tick.
+func twinHandedBack(rec *engine.Record, v *engine.Vote) bool {
+	s := rec.Program.Steps[rec.Attempts[v.Attempt].Step]
+	return v.Returned && (rec.Leases[v.Lease].Ended == engine.ByHandback || !s.InSession && s.TTL == 0 && rec.Program.Settings.Leases)
 }
 
 // twinReleased follows a lease through its stretches, which share their promise, to a release.

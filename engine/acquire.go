@@ -100,8 +100,7 @@ func (w *World) attempt(t int32) {
 		Need: int32(max(s.Quorum, 0)), Session: tr.Session,
 	})
 	tr.Op = int32(len(w.Ops))
-	standing := w.Standing(s.Client, lock)
-	standing.TTL, standing.Shared = s.TTL, s.Shared
+	w.Standing(s.Client, lock).Shared = s.Shared
 	w.want(s.Client, lock)
 	w.ask(Op{Verb: Acquire, Wait: s.Wait, Lock: lock, Step: tr.Step, Trial: t, Attempt: int32(len(w.rec.Attempts) - 1), TTL: s.TTL, on: s.Servers,
 		Need: int32(max(s.Quorum, 0)), Session: tr.Session})
@@ -217,7 +216,7 @@ func (w *World) granted(o *Op) {
 		Client: o.Client, Attempt: o.Attempt, Token: o.Token, Cast: a.Cast, Heard: w.Now, Again: a.Again, Line: o.Line,
 	})
 	o.Grant = int32(len(w.rec.Grants) - 1)
-	c.Token, c.Shared = o.Token, o.Shared
+	c.Token, c.Shared, c.TTL = o.Token, o.Shared, o.TTL
 	w.fenceGrant(o.Lock, o.Token)
 	c.ValidUntil = w.validUntil(o)
 	if !a.Again {
@@ -254,5 +253,10 @@ func (w *World) tooOld(o *Op) bool {
 		return false
 	}
 	end := w.validUntil(o)
+	if o.Session > 0 && end <= o.SentClock && !o.Sent.Before(w.link(o.Client, o.Session).ended) {
+		// The grant shows that the session lives, but the client has no current deadline for it: another client opened it or keeps
+		// it alive, or the answer to the connect is missing.
+		end = o.SentClock.Plus(w.sessionTTL(o.Session))
+	}
 	return end != Forever && w.Clients[o.Client].Clock.At(w.Now.Tick) >= end-set.Margin
 }

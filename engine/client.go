@@ -20,7 +20,7 @@ type Client struct {
 // Standing is what a client knows of a lock.
 type Standing struct {
 	Token      int64
-	TTL        Tick // of its last acquire or renew
+	TTL        Tick // of its last grant or good renewal
 	Shared     bool // its last acquire or grant shares the lock
 	ValidUntil Tick // on its own clock; NoLease without a grant
 	Owner      int32
@@ -44,7 +44,6 @@ type Copy struct {
 // renew asks the servers to move the ends of the client's leases; background renewals are a watchdog's.
 func (w *World) renew(i, lock int32, ttl Tick, background bool) {
 	s := &w.p.Steps[i]
-	w.Standing(s.Client, lock).TTL = ttl
 	w.ask(Op{Verb: Renew, Step: i, Lock: lock, TTL: ttl, Background: background, Recreate: s.Recreate})
 }
 

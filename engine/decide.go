@@ -96,9 +96,7 @@ func (w *World) answered(o *Op, good, heard bool) {
 	ask.Decided, ask.Outcome = w.Now, o.Outcome
 	switch o.Outcome {
 	case Renewed:
-		if c.Session == 0 { // a lease of a session ends with that, whatever is renewed
-			c.ValidUntil = o.SentClock.Plus(w.p.SettingsOf(o.Lock).TTL(o.TTL))
-		}
+		c.TTL = o.TTL
 		if o.Remade {
 			ask.Token = o.Token
 			if o.Number != 0 {
@@ -109,6 +107,10 @@ func (w *World) answered(o *Op, good, heard bool) {
 			w.believe(o.Client, o.Lock, o.Line, Renew)
 		}
 		w.told(o)
+		// A lease in a session ends with the session, whatever is renewed.
+		if c.Session == 0 && c.Belief != None {
+			c.ValidUntil = o.SentClock.Plus(w.p.SettingsOf(o.Lock).TTL(o.TTL))
+		}
 	case Lost:
 		w.disbelieve(o.Client, o.Lock, ByLost)
 	case Yes:

@@ -9,6 +9,7 @@ type Link struct {
 	LossTold   bool    // the "when lost" of its connect ran
 	Opened     Moment  // when the connect was sent that it heard of last
 	Waits      []int32 // its trials that stand in a queue in the session
+	ended      Moment  // when it last disconnected or learned that the session is over
 }
 
 func (w *World) link(client, session int32) *Link {
@@ -63,7 +64,7 @@ func (w *World) disconnect(i int32) {
 	session := w.sessionOf(s)
 	if session != stray {
 		link := w.link(s.Client, session)
-		link.Beat, link.ValidUntil, link.TTL = 0, NoLease, 0
+		link.Beat, link.ValidUntil, link.TTL, link.ended = 0, NoLease, 0, w.Now
 		for lock := range int32(w.p.LockCount()) {
 			if w.Standing(s.Client, lock).Session == session {
 				w.disbelieve(s.Client, lock, ByRelease)
@@ -138,7 +139,9 @@ func (w *World) gone(o *Op) bool {
 func (w *World) sessionGoesOn(o *Op, link *Link) {
 	link.ValidUntil = max(link.ValidUntil, o.SentClock.Plus(w.p.Settings.TTL(link.TTL)))
 	for lock := range int32(w.p.LockCount()) {
-		if c := w.Standing(o.Client, lock); c.Session == o.Session && c.ValidUntil != NoLease {
+		c := w.Standing(o.Client, lock)
+		granted := c.Belief != None && w.rec.Beliefs[c.Belief].By == Acquire // possibly before the connect was answered
+		if c.Session == o.Session && (c.ValidUntil != NoLease || granted) {
 			c.ValidUntil = link.ValidUntil
 		}
 	}
@@ -155,6 +158,9 @@ func (w *World) sessionLost(o *Op) {
 		return
 	}
 	link.ValidUntil, link.Beat = NoLease, 0
+	if o.Verb != Connect {
+		link.ended = w.Now
+	}
 	for lock := range int32(w.p.LockCount()) {
 		c := w.Standing(o.Client, lock)
 		if c.Session == o.Session && c.Belief != None && w.rec.Beliefs[c.Belief].Start.Before(o.Sent) {

@@ -37,7 +37,7 @@ type Op struct {
 	Best   int64 // the highest cast
 	Number int64 // tokens ordered: what the log gave it
 	CastAt Tick  // when the vote that made the quorum was cast
-	Again  bool
+	Again  bool  // acquire: it is reentrant; before its quorum is cast, every vote so far was
 	Remade bool  // renew: a lease was taken anew
 	First  int32 // no vote in the record before this one is its own
 	Last   int32 // its last vote in the record, which leads to those before; None without any
@@ -79,6 +79,9 @@ func (w *World) begin(o *Op) {
 	}
 	o.Sent, o.SentClock = w.Now, w.Clients[s.Client].Clock.At(w.Now.Tick)
 	o.Wants, o.Life, o.Shared = c.Wants, w.Clients[s.Client].Life, c.Shared
+	if (o.Verb == Release || o.Verb == Check) && w.p.SettingsOf(o.Lock).Judge == JudgeCallerTTL {
+		o.TTL = c.TTL
+	}
 	o.First, o.Last = int32(len(w.rec.Votes)), None
 	o.Grant, o.Event, o.Place, o.CastAt = None, None, None, Forever
 	o.ID = int32(len(w.Ops))

@@ -103,10 +103,6 @@ func (w *World) placeOf(l *Lease) int32 {
 // lease is in the way. Of several that refuse it is the one that was taken first.
 func (w *World) place(o *Op, sv int32) int32 {
 	set := w.p.SettingsOf(o.Lock)
-	ttl := o.TTL
-	if o.Verb == Release || o.Verb == Check {
-		ttl = w.Standing(o.Client, o.Lock).TTL
-	}
 	const own, empty, over = 3, 2, 1
 	free, best, taken, living := None, 0, None, false
 	for part := sv; part != None; part = w.next(part) {
@@ -119,7 +115,7 @@ func (w *World) place(o *Op, sv int32) int32 {
 		}
 		mine, lives, rank := s.Held && s.Owner == o.Owner, s.Live, 0
 		if set.Judge != JudgeServer {
-			lives = s.Held && !w.over(s, o.SentClock, ttl, 0)
+			lives = s.Held && !w.over(s, o.SentClock, o.ttlFor(s), 0)
 		}
 		switch {
 		case mine && lives:
@@ -127,7 +123,7 @@ func (w *World) place(o *Op, sv int32) int32 {
 		case !s.Held:
 			rank = empty
 		case s.Shared && o.Shared && !mine: // it is in nobody's way
-		case s.Shared && o.Shared || !lives && w.over(s, o.SentClock, ttl, set.LockDelay):
+		case s.Shared && o.Shared || !lives && w.over(s, o.SentClock, o.ttlFor(s), set.LockDelay):
 			if rank = over; mine {
 				rank = own
 			}
@@ -159,7 +155,7 @@ func (s *Settings) delay(at *Server, o *Op) Tick {
 
 // owns tells whether the asker's lease lives at a place.
 func (w *World) owns(s *Server, o *Op) bool {
-	return s.Held && s.Owner == o.Owner && !w.over(s, o.SentClock, w.Standing(o.Client, o.Lock).TTL, 0)
+	return s.Held && s.Owner == o.Owner && !w.over(s, o.SentClock, o.ttlFor(s), 0)
 }
 
 // covers tells whether the asker's lease lives at a place and is as much as it asks for: one that is shared is not the whole lock.

@@ -124,6 +124,7 @@ type Vote struct {
 	Heard    Tick   // when the answer reached the client; Forever if it did not
 	Lost     bool   // the answer was lost on its way, or never sent
 	Returned bool   // handed back: the hand-back reached the server
+	Late     bool   // the hand-back freed nothing, because the lease had ended
 	Queue    bool   // VoteNo: the server is free, but somebody waits in the queue
 	Freed    bool   // a release under its owner id ended the lease that it won or moved
 	Stray    bool   // VoteNo: the session that it asks in is not there

@@ -107,6 +107,15 @@ func (w *World) over(s *Server, reading, ttl, delay Tick) bool {
 	return !s.Live && (delay == 0 || s.Clock.At(w.Now.Tick) >= s.Ended+delay)
 }
 
+// ttlFor returns the ttl by which a request judges a lease under judge caller-ttl. A release or a check names none. It uses the ttl
+// that the lease was given, and for another owner's lease that of its client's last grant or good renewal, if there was one.
+func (o *Op) ttlFor(s *Server) Tick {
+	if (o.Verb == Release || o.Verb == Check) && (s.Owner == o.Owner || o.TTL == 0) {
+		return s.Stamp.Plus(-s.LastVote)
+	}
+	return o.TTL
+}
+
 // openLease gives the server's lock to an operation: a new number, a new lease, a new promise.
 func (w *World) openLease(id, sv int32) {
 	o := &w.Ops[id]
@@ -207,7 +216,7 @@ func (w *World) renewAt(id, sv int32) Answer {
 func (w *World) releaseAt(o *Op, sv int32) (freed, taken bool) {
 	s := &w.Servers[sv]
 	switch {
-	case !s.Held || w.over(s, o.SentClock, w.Standing(o.Client, o.Lock).TTL, 0):
+	case !s.Held || w.over(s, o.SentClock, o.ttlFor(s), 0):
 	case s.Owner == o.Owner:
 		w.drop(sv, ByRelease)
 		freed = true

@@ -44,6 +44,14 @@ func (w *World) session(session, server int32) *Session {
 	return &w.Sessions[(session-1)*n+server%n]
 }
 
+// sessionTTL returns the ttl that a session was last opened with; the longest, if the servers disagree.
+func (w *World) sessionTTL(session int32) (ttl Tick) {
+	for server := range int32(w.p.Settings.Servers) {
+		ttl = max(ttl, w.session(session, server).TTL)
+	}
+	return ttl
+}
+
 // alive tells whether a session lives at a server now.
 func (w *World) alive(session, server int32) bool {
 	if session <= 0 {

@@ -37,6 +37,9 @@ func (w *World) vote(id, sv, saw int32) Answer {
 		v.Kind, v.Token, v.Lease = VoteYes, w.rec.Leases[s.Lease].Token, s.Lease
 	}
 	w.Won[sv] = append(w.Won[sv], n)
+	if set.Reentrant && o.Cast < w.quorum(o) {
+		o.Again = v.Kind == VoteAgain && (o.Cast == 0 || o.Again)
+	}
 	w.counted(id, v.Token)
 	if set.Tokens == TokensOrdered {
 		v.Token = o.Number
@@ -91,7 +94,7 @@ func (w *World) freeVotes(sv int32) {
 	for _, i := range w.Won[sv] {
 		v := &w.rec.Votes[i]
 		v.Freed = true
-		if w.walker != nil && !v.Returned {
+		if w.walker != nil && (!v.Returned || v.Late) {
 			w.walker.VoteBack(v.Attempt)
 		}
 	}
@@ -124,7 +127,7 @@ func (w *World) cast(id int32) {
 	if o.Attempt != None && o.Cast == quorum {
 		if set.Reentrant {
 			n, _ := w.hadBefore(id)
-			o.Again = n >= set.Quorum
+			o.Again = n >= set.Quorum || o.Again && int(o.Cast) >= set.Quorum
 		}
 		w.rec.Attempts[o.Attempt].Cast, w.rec.Attempts[o.Attempt].Again = w.Now, o.Again
 	}
@@ -158,7 +161,7 @@ func (w *World) hadBefore(id int32) (n int, token int64) {
 	for sv, end := w.parts(o.Lock); sv < end; sv++ {
 		for part := sv; part != None; part = w.next(part) {
 			w.Settle(part)
-			if s := &w.Servers[part]; s.Crash == None && s.Op != id && w.covers(s, o) {
+			if s := &w.Servers[part]; s.Crash == None && s.Op != id && (w.covers(s, o) || w.endedBy(s, o)) {
 				n++
 				token = max(token, w.rec.Leases[s.Lease].Token)
 				break
@@ -168,11 +171,20 @@ func (w *World) hadBefore(id int32) (n int, token int64) {
 	return n, token
 }
 
+// endedBy tells whether a reentrant vote has just ended the asker's own lease, by moving its end to the present.
+func (w *World) endedBy(s *Server, o *Op) bool {
+	return s.Held && s.Owner == o.Owner && w.rec.Leases[s.Lease].End == w.Now
+}
+
 // number gives an operation whose quorum is cast its place in the ordered log; a reentrant one keeps the one it has.
 func (w *World) number(id int32) {
 	o := &w.Ops[id]
-	if o.Again {
-		_, o.Number = w.hadBefore(id)
+	switch {
+	case o.Again:
+		_, had := w.hadBefore(id)
+		o.Number = max(had, o.Best)
+	case o.Outcome == Renewed: // its client has the answer already, and would never hear of a new number
+		o.Number = o.Best
 	}
 	if o.Number == 0 {
 		w.Ordered[o.Lock]++
@@ -181,7 +193,8 @@ func (w *World) number(id int32) {
 	o.Best = o.Number
 	for sv, end := w.parts(o.Lock); sv < end; sv++ {
 		for part := sv; part != None; part = w.next(part) {
-			if s := &w.Servers[part]; s.Held && s.Op == id {
+			w.Settle(part)
+			if s := &w.Servers[part]; s.Held && s.Op == id || o.Verb == Renew && w.owns(s, o) {
 				w.numberLease(s.Lease, o.Number)
 			}
 		}
@@ -251,14 +264,17 @@ func (w *World) giveBackVote(o *Op, vote int32) {
 		return
 	}
 	v.Returned = true
-	if w.walker != nil && !v.Freed {
-		w.walker.VoteBack(v.Attempt)
-	}
 	part := w.placeOf(&w.rec.Leases[v.Lease])
 	w.Settle(part)
 	s = &w.Servers[part]
+	inTime := o.Session == 0 && w.p.SettingsOf(o.Lock).TTL(o.TTL) == 0 // a lease of no tick kept nobody out
 	if s.Held && s.Lease == v.Lease && !w.over(s, w.Clients[o.Client].Clock.At(w.Now.Tick), o.TTL, 0) {
+		inTime = inTime || s.Live
 		w.drop(part, ByHandback)
+	}
+	v.Late = !inTime
+	if w.walker != nil && inTime && !v.Freed {
+		w.walker.VoteBack(v.Attempt)
 	}
 	w.cutPromise(w.rec.Leases[v.Lease].Promise, ByHandback)
 }

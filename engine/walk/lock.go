@@ -53,6 +53,9 @@ func (w *Walk) Free(client, part int32, ttl, at engine.Tick) bool {
 	return clock >= end.Plus(set.LockDelay)
 }
 
+// Renews tells whether the watchdog of a client that waits at the horizon was never stopped. It is for programs with one lock.
+func (w *Walk) Renews(client int32) bool { return w.world.Standing(client, 0).Watchdog != 0 }
+
 // SetBeliefsAside says that the caller no longer asks who believes what. It changes nothing where the clients' own work depends
 // on it.
 func (w *Walk) SetBeliefsAside() { w.beliefsAside = !w.uses.told }

@@ -54,7 +54,7 @@ func (w *Walk) wonHere(sv, attempt int32) int32 {
 		return engine.None
 	}
 	for _, v := range w.world.Won[sv] {
-		if w.rec.Votes[v].Attempt == attempt && !w.rec.Votes[v].Returned {
+		if vote := &w.rec.Votes[v]; vote.Attempt == attempt && (!vote.Returned || vote.Late) {
 			return v
 		}
 	}
@@ -108,11 +108,11 @@ func (w *Walk) loadOrphans(r *reader) {
 	}
 }
 
-// saveAgain writes at which servers an acquire that may be an orphan moved a lease that a release can still end.
+// saveAgain writes at which servers an acquire that may be an orphan has a vote that only a release can still give back.
 func (w *Walk) saveAgain(out *writer, o *engine.Op) {
 	var list []int32
 	for sv := range int32(len(w.world.Servers)) {
-		if v := w.wonHere(sv, o.Attempt); v != engine.None && w.rec.Votes[v].Kind == engine.VoteAgain && w.mayBeOrphan(o) {
+		if v := w.wonHere(sv, o.Attempt); v != engine.None && !w.openVote(o, &w.rec.Votes[v]) && w.mayBeOrphan(o) {
 			list = append(list, sv)
 		}
 	}

@@ -11,7 +11,7 @@ func (w *Walk) saveClient(out *writer, i int32) {
 	active := w.live.active[i] && !c.Crashed
 	paused := active && c.PausedUntil > w.world.Now.Tick
 	out.flags(active, c.Crashed, st.Belief != engine.None && !w.beliefsAside, active && st.Checked, paused,
-		active && st.Watchdog != 0, active && st.LossTold, w.waits[i] && !c.Crashed)
+		(active || w.waits[i]) && st.Watchdog != 0, active && st.LossTold, w.waits[i] && !c.Crashed)
 	for lock := int32(1); lock < w.locks; lock++ {
 		st := w.world.Standing(i, lock)
 		out.flags(st.Belief != engine.None && !w.beliefsAside, active && st.Checked, active && st.Watchdog != 0, active && st.LossTold)

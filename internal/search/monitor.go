@@ -240,6 +240,9 @@ func promisedServers(now engine.Moment, rec *engine.Record, client, lock int32) 
 // wait notes which of those who were still asking at the horizon could have the lock by a tick before which nothing happens
 // any more. Until the next change servers only become free.
 func (o *monitor) wait(m *walk.Walk, p *engine.Program, tick engine.Tick) {
+	if tick < p.Settings.Horizon {
+		return // a chance between the last poll and the horizon was missed
+	}
 	for i, w := range o.starving {
 		o.starving[i] |= o.free(m, p, w, tick)
 	}
@@ -268,6 +271,12 @@ func (o *monitor) end(m *walk.Walk, p *engine.Program) Laws {
 		}
 	}
 	return broken
+}
+
+// needsRecord tells, at the end of a schedule, whether a client waits while its own watchdog runs. Whether it waits behind itself
+// for ever depends on renewals and leases that states no longer have, so only the audit of a whole record can judge it.
+func (o *monitor) needsRecord(m *walk.Walk, p *engine.Program) bool {
+	return slices.ContainsFunc(o.starving, func(w int64) bool { return m.Renews(p.Steps[o.stepOf(w)].Client) })
 }
 
 // free tells, as bits, for which locks an acquire that waits would find a quorum of the servers that it asks free at a tick; those

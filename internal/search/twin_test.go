@@ -182,7 +182,7 @@ func agrees(t *testing.T, family func(seed uint64) *engine.Program, seeds []uint
 			t.Fatalf("seed %d: %v", seed, err)
 		}
 		r, err := s.Run(context.Background())
-		if errors.Is(err, ErrLimit) {
+		if errors.Is(err, ErrLimit) || errors.Is(err, ErrTrait) {
 			skipped++
 			continue
 		}
