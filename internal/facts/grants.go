@@ -36,6 +36,12 @@ func (t *Trace) EverGranted(w *engine.WriteOp) bool {
 		})
 }
 
+// GrantedLater tells whether a client hears of a grant, or learns that it holds the lock, at a tick or after it.
+func (t *Trace) GrantedLater(client int32, from engine.Tick) bool {
+	return slices.ContainsFunc(t.Record.Grants, func(g engine.Grant) bool { return g.Client == client && g.Heard.Tick >= from }) ||
+		slices.ContainsFunc(t.Record.Beliefs, func(b engine.Belief) bool { return b.Client == client && b.Learned() && b.Start.Tick >= from })
+}
+
 // OutOfOrder tells whether a write with a lower token was made under the later grant.
 func (t *Trace) OutOfOrder(w, higher *engine.WriteOp) bool {
 	x, y := t.GrantOf(w), t.GrantOf(higher)

@@ -11,11 +11,12 @@ type Invalidity uint8
 
 // The reasons.
 const (
-	OverByClock Invalidity = iota // by its own clock the lease is over
-	NoEnd                         // a check told it of the lock, but not how long its lease lasts
-	Unfounded                     // it assumes that it holds the lock
-	NoGrant                       // it has heard of no grant
-	KnownLost                     // it let go of the lock, or was told that it had lost it
+	OverByClock  Invalidity = iota // by its own clock the lease is over
+	NoEnd                          // a check told it of the lock, but not how long its lease lasts
+	Unfounded                      // it assumes that it holds the lock
+	NoGrant                        // it has heard of no grant
+	KnownLost                      // it let go of the lock, or was told that it had lost it
+	NoSessionEnd                   // its lock is in a session, and it has heard no answer to a connect of its own
 )
 
 // Invalid gives the reason at an event of the client, and for KnownLost the belief that ended.
@@ -27,13 +28,13 @@ func (t *Trace) Invalid(e *engine.Event) (Invalidity, *engine.Belief) {
 		}
 	}
 	switch {
-	case last == nil && !t.heardOfLease(e, engine.Moment{}):
-		return NoGrant, nil
 	case last == nil:
-		return OverByClock, nil
-	case last.End.Before(e.At) && !t.heardOfLease(e, last.End):
+		return NoGrant, nil
+	case last.End.Before(e.At):
 		return KnownLost, last
-	case last.End.Before(e.At) || t.heardOfLease(e, last.Start):
+	case t.inUnknownSession(e, last):
+		return NoSessionEnd, nil
+	case t.heardOfLease(e, last.Start):
 		return OverByClock, nil
 	case last.By == engine.Assume:
 		return Unfounded, nil
@@ -49,4 +50,13 @@ func (t *Trace) heardOfLease(e *engine.Event, from engine.Moment) bool {
 		slices.ContainsFunc(t.Record.Asks, func(a engine.Ask) bool {
 			return a.Client == e.Client && a.Verb == engine.Renew && a.Outcome == engine.Renewed && within(a.Decided)
 		})
+}
+
+// inUnknownSession tells whether a belief began with a grant in a session that its client had not connected to by an event.
+func (t *Trace) inUnknownSession(e *engine.Event, b *engine.Belief) bool {
+	return slices.ContainsFunc(t.Record.Attempts, func(a engine.Attempt) bool {
+		return a.Client == b.Client && a.Decided == b.Start && a.Session > 0 && !slices.ContainsFunc(t.Record.Asks, func(c engine.Ask) bool {
+			return c.Client == b.Client && c.Session == a.Session && c.Outcome == engine.Connected && c.Decided.Before(e.At)
+		})
+	})
 }

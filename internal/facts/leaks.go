@@ -3,6 +3,7 @@ package facts
 import (
 	"slices"
 
+	"dlock/audit"
 	"dlock/engine"
 )
 
@@ -17,8 +18,7 @@ type Leak struct {
 // Leaks lists the leaks of a run by when they begin, ascending.
 func (t *Trace) Leaks() []Leak {
 	var leaks []Leak
-	for i := range t.Audit.Holders {
-		h := &t.Audit.Holders[i]
+	for _, h := range t.leased() {
 		var last *engine.Belief
 		for _, b := range Places(t.Beliefs, h.Client) {
 			if b := &t.Record.Beliefs[b]; b.Start.Tick < h.End && h.Start <= b.End.Tick {
@@ -30,7 +30,7 @@ func (t *Trace) Leaks() []Leak {
 		}
 		crash := last.Ended == engine.ByCrash
 		if crash || last.Ended == engine.ByRelease && !t.releasedAt(h.Client, h.End) {
-			leaks = append(leaks, Leak{h.Client, last.End, crash, h.End})
+			leaks = append(leaks, Leak{h.Client, last.End, crash, t.freeOf(h.Client, h.End)})
 		}
 	}
 	slices.SortStableFunc(leaks, func(a, b Leak) int {
@@ -40,6 +40,78 @@ func (t *Trace) Leaks() []Leak {
 		return 1
 	})
 	return leaks
+}
+
+// leased returns the intervals in which a client has leases on a quorum of servers, up or down: a crash interrupts a hold, but
+// frees nothing.
+func (t *Trace) leased() []audit.Interval {
+	if !slices.ContainsFunc(t.Record.Faults, func(f engine.Fault) bool { return f.Kind == engine.FaultServerCrash }) {
+		return t.Audit.Holders
+	}
+	rec := *t.Record
+	rec.Faults = nil
+	var out []audit.Interval
+	for _, h := range audit.Holds(&rec) {
+		if h.Start.Tick < h.End.Tick {
+			out = append(out, audit.Interval{Client: h.Client, Start: h.Start.Tick, End: h.End.Tick})
+		}
+	}
+	return out
+}
+
+// freeOf returns the first tick, from the end of a client's hold on, at which a quorum of servers is up and has no lease of that hold.
+func (t *Trace) freeOf(client int32, at engine.Tick) engine.Tick {
+	ends := make([]engine.Tick, t.Settings().Servers)
+	for s := range ends {
+		if l := t.LivingAt(int32(s), client, engine.Moment{Tick: at}); l != nil && l.Client == client {
+			ends[s] = l.End.Tick
+		}
+	}
+	for at != engine.Forever {
+		for i := range t.Record.Faults {
+			// A server that crashes in this tick was still up when the tick began.
+			if f := &t.Record.Faults[i]; f.Kind == engine.FaultServerCrash && f.Start.Tick < at {
+				ends[f.Server] = max(ends[f.Server], f.End.Tick)
+			}
+		}
+		next := slices.Sorted(slices.Values(ends))[min(t.Settings().Quorum, len(ends))-1]
+		if next <= at {
+			break
+		}
+		at = next
+	}
+	return at
+}
+
+// KeptAlive tells whether a leak ends only because the horizon stopped the keepalives of its session.
+func (t *Trace) KeptAlive(k Leak) bool {
+	if k.End <= t.Settings().Horizon {
+		return false
+	}
+	for of := range t.Unattended() {
+		if of.Session > 0 && slices.ContainsFunc(Places(t.LeasesBy, k.Client), func(i int32) bool {
+			l := &t.Record.Leases[i]
+			return l.Session == of.Session && l.End.Tick == k.End && l.Ended == engine.RanOut
+		}) {
+			return true
+		}
+	}
+	return false
+}
+
+// Delayed tells whether a lock-delay begins at the end of a leak.
+func (t *Trace) Delayed(k Leak) bool {
+	return t.Settings().LockDelay > 0 && slices.ContainsFunc(Places(t.LeasesBy, k.Client), func(i int32) bool {
+		l := &t.Record.Leases[i]
+		return l.End.Tick == k.End && l.Ended == engine.RanOut && !l.Shared
+	})
+}
+
+// Outlasts tells whether a leaked lease refused somebody after its end, because the asker judged it by its own clock or ttl.
+func (t *Trace) Outlasts(k Leak) bool {
+	return slices.ContainsFunc(t.Record.Votes, func(v engine.Vote) bool {
+		return v.Holder == k.Client && v.Applied.Tick >= k.End && t.Outlived(&v)
+	})
 }
 
 // releasedAt tells whether a release freed a lease of a client at a tick: it was only under way before.

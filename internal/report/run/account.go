@@ -173,13 +173,13 @@ func (t *Teller) forgotten(final string, f *audit.Finding) string {
 	case a == b:
 		return s + "its write of " + words.Tick(by.Applied.Tick) + " was computed from an older copy."
 	case n != nil && r != nil:
-		return s + b + " appended to the copy of its read at " + words.Tick(r.Applied.Tick) + " and never read after its grant at " + words.Tick(n.Heard.Tick) + landed
+		return s + b + " appended to the copy of its read at " + words.Tick(r.Applied.Tick) + " and " + t.neverRead(by) + " after its grant at " + words.Tick(n.Heard.Tick) + landed
 	case n != nil:
-		return s + b + " never read after its grant at " + words.Tick(n.Heard.Tick) + " and appended to an old copy" + landed
+		return s + b + " " + t.neverRead(by) + " after its grant at " + words.Tick(n.Heard.Tick) + " and appended to an old copy" + landed
 	case r != nil:
 		return s + b + " appended to the copy of its read at " + words.Tick(r.Applied.Tick) + ", from before " + a + "'s write" + landed
 	case by.Base == 0:
-		return s + b + " never read, so it appended to the first value" + landed
+		return s + b + " " + t.neverRead(by) + ", so it appended to the first value" + landed
 	}
 	return s + b + " appended to what it had written before" + landed
 }

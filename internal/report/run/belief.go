@@ -1,6 +1,8 @@
 package run
 
 import (
+	"slices"
+
 	"dlock/audit"
 	"dlock/engine"
 	"dlock/internal/facts"
@@ -28,6 +30,9 @@ func (t *Teller) orphaned(f *audit.Finding) string {
 	s := "a quorum voted for " + who + " at " + words.Tick(f.T) + ", "
 	b := t.Learns(f)
 	if b == nil {
+		if slices.ContainsFunc(facts.Places(t.Votes, f.Index), func(v int32) bool { return t.Record.Votes[v].Late }) {
+			return s + who + " never hears of it, and hands it back only after the lease has ended"
+		}
 		return s + who + " never hears of it, and nobody gives it back"
 	}
 	by := "asks again"

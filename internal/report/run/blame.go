@@ -100,7 +100,7 @@ func (t *Teller) snapshotFault() string {
 	}
 	who := t.Client(by.Client)
 	if g := t.MissedRead(lost, by); g != nil {
-		return s + who + " never read after its grant at " + words.Tick(g.Heard.Tick) + ". Put a `read` between the grant and the append."
+		return s + who + " " + t.neverRead(by) + " after its grant at " + words.Tick(g.Heard.Tick) + ". Put a `read` between the grant and the append."
 	}
 	return s + who + " worked on an old copy, and a token check on writes does not see that."
 }

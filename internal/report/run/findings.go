@@ -155,6 +155,11 @@ func (t *Teller) holdEnd(client int32, when engine.Tick, token int64) (string, e
 	}
 	l := t.LossOf(client, when, token)
 	switch {
+	case !l.Granted && t.GrantedLater(client, when):
+		if l.Voted {
+			return "it had not yet heard that it was granted the lock", engine.Forever
+		}
+		return "it was not yet granted the lock", engine.Forever
 	case l.Voted:
 		return "it never heard that it was granted the lock", engine.Forever
 	case !l.Granted:
@@ -193,4 +198,14 @@ func (t *Teller) holdEnd(client int32, when engine.Tick, token int64) (string, e
 		return "", engine.Forever
 	}
 	return why + " at " + words.Tick(l.Lease.End.Tick), l.Lease.End.Tick
+}
+
+// neverRead says that the client of a write had not read, with "never" only if it does not read later either.
+func (t *Teller) neverRead(w *engine.WriteOp) string {
+	if slices.ContainsFunc(t.Record.Reads, func(r engine.ReadOp) bool {
+		return r.Client == w.Client && r.Heard != engine.Forever && (w.Sent.Before(r.Sent) || w.Sent.Tick < r.Heard)
+	}) {
+		return "had not yet read"
+	}
+	return "never read"
 }

@@ -40,8 +40,17 @@ func (t *Teller) leak(l facts.Leak) string {
 			what, its = "a permit of "+t.Lock(), "its permit of "+t.Lock()
 		}
 	}
-	free := ", which is never free again."
-	if l.End != engine.Forever {
+	var free string
+	switch {
+	case l.End == engine.Forever:
+		free = ", which is never free again."
+	case t.KeptAlive(l):
+		free = ", which is not free again as long as the keepalives go on."
+	case t.Outlasts(l):
+		free = ", which askers still judged to be taken after its lease ended at " + words.Tick(l.End) + "."
+	case t.Delayed(l):
+		free = ", which was free again after the lock-delay that began at " + words.Tick(l.End) + "."
+	default:
 		free = ", which was free again at " + words.Tick(l.End) + "."
 	}
 	when := " at " + words.Tick(l.From.Tick)

@@ -159,6 +159,9 @@ func (t *Teller) heldBack(e *engine.Event) string {
 
 // withoutLease says of a client why it has no lease by its own reckoning; b is the belief that ended.
 func withoutLease(why facts.Invalidity, b *engine.Belief) string {
+	if why == facts.NoSessionEnd {
+		return "had not heard how long the session lasts"
+	}
 	switch why {
 	case facts.Unfounded:
 		return "believes without a grant that it holds the lock"
