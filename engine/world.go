@@ -3,8 +3,8 @@ package engine
 import "slices"
 
 // World is the state of a schedule between two pieces of work. Machine runs one from start to end. Package walk goes through
-// the schedules of a family instead, and for it the world lies open; nobody else uses that. It reads and sets these fields, and
-// calls
+// the schedules of a family instead, and for it the world lies open; internal/horizon steps through a run too. A walk reads and
+// sets these fields, and calls
 //   - Begin, Again, Clear and Finish, to lay out a world and to close its record;
 //   - Push, Remove and Do, to do what the queue holds in another order;
 //   - Settle, Value and AddVote, to end a lease that is over, to make a value and to record a vote;

@@ -48,7 +48,7 @@ var (
 	// ErrFound says that the search was to stop at a member that it has found.
 	ErrFound = errors.New("a member that breaks a law was found")
 	// ErrTrait says that the family has more clients or holes than the search counts, or several locks and watchdogs beside retries,
-	// or a word that walk.Mergeable refuses.
+	// or a word that walk.Mergeable refuses. Run returns it if a member ends with a client that waits while its own watchdog runs.
 	ErrTrait = errors.New("the family has a trait that cannot be counted by merging states")
 )
 
@@ -286,6 +286,9 @@ func (s *Search) run() way {
 	}
 	if done {
 		w.note(s.mon.end(s.m, s.p), s.m.Now().Tick)
+		if s.err == nil && !w.broken.Has(audit.Deadlock) && s.mon.needsRecord(s.m, s.p) {
+			s.err = ErrTrait
+		}
 	}
 	w.events = s.mon.events
 	w.first[audit.TokenRegress] = s.mon.regress

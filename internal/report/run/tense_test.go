@@ -41,3 +41,10 @@ func TestJSONListsWritesInOrderOfSending(t *testing.T) {
 		t.Errorf("writes are %+v, want A's before B's although it lands later", writes)
 	}
 }
+
+func TestVerdictOfAWriteBeforeItsGrant(t *testing.T) {
+	file := reporttest.Studied(t, "at 0 B acquire ttl 5\nat 1 B write \"b\"\nat 2 A write \"a\"\nat 6 A acquire ttl 5\n")
+	if got, want := Tell(file.Items[0].Run).Verdict(), "A wrote at 2 before it was granted the lock"; !strings.Contains(got, want) {
+		t.Errorf("want %q in %q", want, got)
+	}
+}

@@ -100,6 +100,9 @@ func (t *Teller) wrote(o facts.Outcome) string {
 	case facts.AssumedIt:
 		return who + " believed without a grant that it held the lock, and wrote" + when
 	case facts.NeverGranted:
+		if t.GrantedLater(w.Client, w.Sent.Tick) {
+			return who + " wrote" + when + " before it was granted the lock"
+		}
 		return who + " wrote" + when + " without ever being granted the lock"
 	case facts.TooLate:
 		return who + " wrote late" + when
