@@ -15,5 +15,5 @@
   description: Check the claims of schedules and compare their transcripts with goldens
   language: golang
   entry: dlock test
-  files: \.(dlk|txt)$
+  files: \.(dlk|txt|trace)$
   pass_filenames: false
