@@ -17,6 +17,9 @@ func Fold(s string, n int) []string {
 // wrap breaks spans at blanks into lines of at most n columns; a word that is longer is broken where the line ends.
 func wrap(spans []Span, n int) [][]Span {
 	n = max(n, 1)
+	if len(spans) == 1 && spans[0].text != "" && len(spans[0].text) <= n && Width(spans[0].text) <= n { // most cells of a table
+		return [][]Span{{{text: spans[0].text, tone: spans[0].tone}}}
+	}
 	var lines [][]Span
 	var line []Span
 	used := 0

@@ -2,6 +2,7 @@ package page
 
 import (
 	"bufio"
+	"bytes"
 	"io"
 	"strings"
 )
@@ -42,6 +43,9 @@ type printer struct {
 	w       *bufio.Writer // keeps its first error until Flush
 	width   int
 	palette *Palette
+	// Reused for each line: a short command ends before the first GC, so every allocation touches new memory.
+	spans []Span
+	text  []byte
 }
 
 func (t *printer) put(s string) { _, _ = t.w.WriteString(s) }
@@ -82,15 +86,12 @@ func (c Cell) secondWord() int {
 }
 
 func (t *printer) line(before string, spans []Span) {
-	t.put(strings.TrimRight(before+t.painted(spans), " ") + "\n")
-}
-
-func (t *printer) painted(spans []Span) string {
-	var b strings.Builder
+	t.text = append(t.text[:0], before...)
 	for _, s := range spans {
-		b.WriteString(t.palette.paint(s.tone, s.text))
+		t.text = append(t.text, t.palette.paint(s.tone, s.text)...)
 	}
-	return b.String()
+	_, _ = t.w.Write(bytes.TrimRight(t.text, " "))
+	t.put("\n")
 }
 
 // wrapped prints a text as wide as the page; its first line has something else before it than the next ones.

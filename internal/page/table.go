@@ -231,7 +231,7 @@ func (t *printer) row(before string, g *Table, widths []int, cells []Cell) {
 		height = max(height, len(parts[i]))
 	}
 	for y := range height {
-		var line []Span
+		line := t.spans[:0]
 		for i := range cells {
 			var part []Span
 			if y < len(parts[i]) {
@@ -250,5 +250,6 @@ func (t *printer) row(before string, g *Table, widths []int, cells []Cell) {
 			line = append(line, Span{text: strings.Repeat(" ", Gap)})
 		}
 		t.line(before, line)
+		t.spans = line
 	}
 }
