@@ -42,7 +42,9 @@ func (c *checker) settingValue(name string, v *settingValue) SettingValue {
 		c.holes = true
 		out.Expr = c.numberOr(v.Expr, words)
 		c.holes = false
-		nameHole(out.Expr, name)
+		if c.f.meansSetting(name) {
+			nameHole(out.Expr, name)
+		}
 	default:
 		c.badValue(name, out.Span, v.Expr.name(), quote(name)+" takes a word")
 	}
@@ -125,7 +127,7 @@ func (c *checker) sweepLine(r *row, l *sweepLine) {
 	b := c.blockLine(r, SweepBlock, l.Name)
 	seen := map[string]bool{}
 	for _, a := range l.Axes {
-		ax := &Axis{Span: c.f.wordSpan(a.Name), Name: a.Name.Text, Setting: isSetting(a.Name.Text)}
+		ax := &Axis{Span: c.f.wordSpan(a.Name), Name: a.Name.Text, Setting: c.f.meansSetting(a.Name.Text)}
 		if seen[ax.Name] {
 			c.fault(CodeDuplicate, ax.Span, quote(ax.Name)+" is swept twice", "", "delete one")
 		}

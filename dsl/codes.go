@@ -17,6 +17,7 @@ const (
 	CodeUnterminatedString = "D012"
 	CodeBadEscape          = "D013"
 	CodeNumberTooLarge     = "D014"
+	codeCommaInNumber      = "D015"
 
 	CodeSyntax        = "D020"
 	CodeUnknownWord   = "D021"
@@ -78,6 +79,7 @@ const (
 	CodeAfterCrash      = "D115"
 	CodeNeverChecks     = "D116"
 	CodeUnusedSteps     = "D119"
+	codeDoubtfulComma   = "D120"
 
 	CodeDivisionByZero = "D200"
 	CodeOverflow       = "D201"

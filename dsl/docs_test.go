@@ -86,7 +86,7 @@ func TestReferenceIsWhole(t *testing.T) {
 			t.Errorf("the reference does not name the limit %d", n)
 		}
 	}
-	for w := range strings.FieldsSeq("any min max not and or none nobody on off in iff step by to until every when at from over never lost stop majority retry watchdog as recreate if guard arrives reply value resource me") {
+	for w := range strings.FieldsSeq("any min max not and or none nobody on off in iff step by to until every when at from over never lost stop majority retry watchdog as recreate if guard arrives reply value resource") {
 		if !isKeyword(w) {
 			t.Errorf("%q is not reserved", w)
 		}

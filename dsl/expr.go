@@ -201,7 +201,7 @@ func (r *exprReader) operand(t *term) Expr {
 	case t.Any != nil:
 		return r.hole(t)
 	}
-	ref := &Ref{Name: t.Name, Setting: isSetting(t.Name), At: at}
+	ref := &Ref{Name: t.Name, Setting: r.c.f.meansSetting(t.Name), At: at}
 	switch {
 	case ref.Setting && r.c.mentioned[t.Name]: // a let was called so
 	case ref.Setting && !r.settings:

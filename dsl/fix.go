@@ -16,7 +16,8 @@ func (d *Diagnostic) Fix() (text string, ok bool) {
 
 // Fixed applies the fixes of diagnostics to the text that they are about, and counts them. Of two that touch, the first one counts.
 func Fixed(src []byte, ds Diagnostics) (out []byte, fixes int) {
-	lines := strings.Split(string(src), "\n")
+	body := strings.TrimPrefix(string(src), "\ufeff") // columns do not count a byte order mark
+	lines := strings.Split(body, "\n")
 	last := map[int]int{} // the column up to which a line, counted from the end, is changed already
 	for _, d := range slices.Backward(slices.Clone(ds).Sort()) {
 		text, ok := d.Fix()
@@ -32,5 +33,5 @@ func Fixed(src []byte, ds Diagnostics) (out []byte, fixes int) {
 		last[row] = from
 		fixes++
 	}
-	return []byte(strings.Join(lines, "\n")), fixes
+	return slices.Concat(src[:len(src)-len(body)], []byte(strings.Join(lines, "\n"))), fixes
 }

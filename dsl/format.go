@@ -8,6 +8,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/alecthomas/participle/v2/lexer"
+
+	"dlock/internal/thousands"
 )
 
 // Format writes a file in the one form that the language has. It changes white space and leading zeros and nothing else:
@@ -303,6 +305,7 @@ func join(words []spelling) string {
 func spelled(r *row) []spelling {
 	signs := map[int]bool{} // offsets of signs that belong to what follows them, and of the one in a rate, which has no blanks
 	collectSigns(reflect.ValueOf(r.tree), signs)
+	numbers := r.groupedNumbers()
 	out := make([]spelling, len(r.tokens))
 	for i, t := range r.tokens {
 		w := spelling{text: t.Value}
@@ -314,6 +317,9 @@ func spelled(r *row) []spelling {
 			w.tight = t.Value == ")" || t.Value == "," || t.Value == ".." || before.Value == "(" || before.Value == ".." ||
 				before.Type == tokOp && signs[before.Pos.Offset] || t.Value == "/" && signs[t.Pos.Offset] ||
 				t.Value == "(" && (before.Value == "min" || before.Value == "max" || i > 1 && r.calls(r.tokens[i-2]))
+		}
+		if n, ok := numberAround(numbers, t.Pos.Offset); ok && n.Verdict == thousands.Doubtful {
+			w.tight = true // a blank would silence the warning
 		}
 		out[i] = w
 	}

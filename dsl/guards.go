@@ -81,12 +81,16 @@ func (c *checker) guard(s *Step, g *guard) {
 			}
 		}
 	default:
-		var looks, usages []string
+		var looks, words, usages []string
 		for i := range guardRules {
-			looks, usages = append(looks, guardRules[i].looks), append(usages, guardRules[i].usage())
+			r := &guardRules[i]
+			looks = append(looks, r.looks)
+			if r.not == nil || !r.not(s.Verb) {
+				words, usages = append(words, r.word), append(usages, r.usage())
+			}
 		}
 		last := len(looks) - 1
 		c.fault(CodeUnknownSuffix, c.f.wordSpan(g.Word), quote(g.Word.Text)+" is not a guard",
-			"The resource looks "+strings.Join(looks[:last], ", ")+", or "+looks[last]+".", didYouMean(g.Word.Text, GuardWords(), "write "+listed(usages)))
+			"The resource looks "+strings.Join(looks[:last], ", ")+", or "+looks[last]+".", didYouMean(g.Word.Text, words, "write "+listed(usages)))
 	}
 }

@@ -39,7 +39,7 @@ func (p *place) has(words ...string) bool {
 
 // strayHint knows the slips that end a line too early, or not early enough.
 func (p *place) strayHint() string {
-	for _, rule := range [...]func() string{p.sweepHint, p.blockHint, p.timeHint, p.rangeHint, p.actorHint, p.letHint, p.listHint, p.suffixHint, p.claimHint, p.signHint} {
+	for _, rule := range [...]func() string{p.sweepHint, p.blockHint, p.timeHint, p.rangeHint, p.actorHint, p.letHint, p.listHint, p.foreignSuffixHint, p.suffixHint, p.claimHint, p.signHint} {
 		if hint := rule(); hint != "" {
 			return hint
 		}
@@ -145,30 +145,16 @@ func (p *place) letHint() string {
 	switch {
 	case p.first() == "let" && p.want == "`=`" && p.t.Value == "in":
 		return "a let is one number; a sweep varies it, and `any 1..5` leaves it open"
-	case p.first() == "let" && p.want == "`=`" && !p.end():
-		from := 0
-		for slices.Contains([]string{"==", "=", "+", "*", "/", "<", "is", "be", "to", "as", "equals"}, p.token(from).Value) {
-			from++
-		}
-		switch {
-		case p.t.Value == ",":
-			return "one let stands on a line"
-		case p.t.Type == tokIdent && p.token(1).Value == "=":
-			return "write `let " + p.rest(0) + "`"
-		}
-		return "write `let " + p.before.Value + " = " + cmp.Or(p.rest(from), "10") + "`"
-	case p.first() == "let" && p.want == "`=`":
-		return "write `let " + p.before.Value + " = 10`"
 	case p.first() == "let" && p.t.Value == ",":
 		return "one let stands on a line"
-	case p.first() == "let" && p.before.Value == "=" && p.end():
-		return "write `let " + p.token(-2).Value + " = 10`"
+	case p.first() == "let" && (p.want == "`=`" || p.before.Value == "=" && p.end()):
+		return p.row.repairedLet()
 	case p.anyWithoutValues() || p.before.Value == "any" && p.want == "a number":
 		return "write the values after `any`: `any 0..30`, `any 3, 7`, `any s1..s5`"
 	case p.want == "a number" && p.t.Type == tokString:
 		return "a number stands without quotes"
 	case p.t.Value == wordMe && p.want != "":
-		return "`me` is the name of the client that acts, as a text of its step"
+		return meHint
 	case p.t.Value == ")" && p.before.Value == "(" && (p.has("use") || p.first() == "steps"):
 		return "leave the parentheses out"
 	case p.t.Value == "(" && p.before.Type == tokIdent && strings.HasPrefix(strings.ToLower(p.before.Value), "rand"):
@@ -213,6 +199,31 @@ func (p *place) listHint() string {
 		return "one step stands on a line"
 	case p.t.Value == "," && p.before.Type == tokInt:
 		return "leave the comma out"
+	}
+	return ""
+}
+
+// foreignSuffixHint is about a malformed suffix that the verb would not take even if it were well formed.
+func (p *place) foreignSuffixHint() string {
+	kind := strings.Replace(p.before.Value, "up", "give up", 1)
+	if p.want == "" {
+		if p.t.Value != "lost" {
+			return ""
+		}
+		kind = partReply
+	}
+	if !slices.Contains(suffixWords(), kind) && kind != string(Keepalive) || p.has("retry", "wait") && kind == "until" {
+		return ""
+	}
+	for _, t := range p.row.tokens[:p.i] {
+		rule, known := ruleOf(t.Value)
+		switch {
+		case !known || p.isLet(t.Value):
+		case slices.Contains(rule.suffixes, kind):
+			return ""
+		default:
+			return cmp.Or(misfitHint(rule, kind, kind+" every K"), quote(string(rule.verb))+" takes no "+quote(kind))
+		}
 	}
 	return ""
 }
@@ -307,7 +318,10 @@ func (p *place) signHint() string {
 	switch {
 	case p.end():
 	case p.t.Type == tokString:
-		return didYouMean(p.before.Value, []string{"value", "final", "append", "write", "as"}, "")
+		// Not "did you mean": --fix would replace the text, and the wrong word stands before it.
+		if near := Nearest(p.before.Value, []string{"value", "final", "append", "write", "as"}); near != "" {
+			return "write `" + near + "` in place of " + quote(p.before.Value)
+		}
 	case p.t.Value == "=" && p.has("iff", "where"):
 		return "write `==` to compare"
 	case p.t.Value == "=":

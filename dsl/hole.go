@@ -72,8 +72,8 @@ func (c *checker) bound(b *bound) Expr {
 	case b.Int != nil:
 		x = &Num{Value: b.Int.value, At: inner}
 	default:
-		x = &Ref{Name: b.Name, Setting: isSetting(b.Name), At: inner}
-		if isSetting(b.Name) {
+		x = &Ref{Name: b.Name, Setting: c.f.meansSetting(b.Name), At: inner}
+		if c.f.meansSetting(b.Name) {
 			c.fault(CodeSettingRef, inner, "a number cannot name the setting "+quote(b.Name), "A condition may name it; a hole may not, since a run can override it.", "make a let for the number and use it in both places")
 		} else {
 			c.refs = append(c.refs, nameRef{name: b.Name, at: inner, scope: c.top().scope})
@@ -108,7 +108,7 @@ func (c *checker) maybeLine(s *Step, l *maybe) {
 
 func (c *checker) maybeName(m *Maybe) {
 	sc := c.top().scope
-	if isSetting(m.Name) {
+	if reservedSetting(m.Name) {
 		c.fault(CodeReservedName, m.Span, quote(m.Name)+" is a setting", "In a condition it would not be clear which of the two is meant.", "give the line another name")
 	}
 	if first := sc.maybes[m.Name]; first != nil {

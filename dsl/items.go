@@ -88,6 +88,11 @@ type (
 func (it *item) Parse(lex *lexer.PeekingLexer) error {
 	first := lex.Peek()
 	it.Pos = first.Pos
+	if first.Pos.Filename == declaredMark {
+		it.Unknown = lex.Next().Value
+		it.EndPos = lex.RawPeek().Pos
+		return nil
+	}
 	var err error
 	switch first.Value {
 	case "shared":
@@ -114,7 +119,7 @@ func (it *item) Parse(lex *lexer.PeekingLexer) error {
 		switch {
 		case first.Type == tokString:
 			it.Text = &quoted{Pos: first.Pos, Text: lex.Next().Value}
-		case first.Type == tokIdent || first.Type == tokHyphen || first.Type == tokInt || first.Type == tokServer || first.Value == "me":
+		case first.Type == tokIdent || first.Type == tokHyphen || first.Type == tokInt || first.Type == tokServer:
 			it.Unknown = lex.Next().Value
 		default:
 			return participle.NextMatch
@@ -160,7 +165,7 @@ func (it *item) parseRest(lex *lexer.PeekingLexer, first string) (err error) {
 		it.Keep, err = parseEvery(lex)
 	case "as":
 		t := lex.Peek()
-		if t.Type != tokString && t.Type != tokIdent && t.Value != "me" {
+		if t.Type != tokString && t.Type != tokIdent {
 			return unexpected(lex, "OwnerID")
 		}
 		it.As = &ownerID{Pos: t.Pos, Text: lex.Next().Value}

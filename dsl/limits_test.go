@@ -2,18 +2,19 @@ package dsl
 
 import (
 	"bytes"
+	"maps"
+	"runtime"
+	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"dlock/internal/effort"
 )
 
-// Texts that are made to be slow: each would be quadratic, or deep, for a front end that is not careful.
-func TestHostileTexts(t *testing.T) {
-	t.Parallel()
+// hostileTexts returns texts that are made to be slow: each would be quadratic, or deep, for a front end that is not careful.
+func hostileTexts() map[string]func(size int) string {
 	repeat := func(s string, size int) string { return strings.Repeat(s, size/len(s)) }
-	shapes := map[string]func(size int) string{
+	return map[string]func(size int) string{
 		"open strings":     func(n int) string { return repeat("\"\n", n) },
 		"one open string":  func(n int) string { return "scenario \"" + repeat("\\\"", n) },
 		"odd characters":   func(n int) string { return repeat("$", n) },
@@ -64,18 +65,43 @@ func TestHostileTexts(t *testing.T) {
 		"unknown suffixes":   func(n int) string { return "at 0 A acquire ttl 3 " + repeat("xyz ", min(n, 16_000)) },
 		"misspelt long word": func(n int) string { return repeat("x", n) + " on\n" },
 	}
-	for name, shape := range shapes {
-		src := []byte(shape(effort.Of(64 << 10)))
-		start := time.Now()
-		Parse("x.dlk", src)
-		out, _ := Format(src, "x.dlk")
-		// Generous, since other tests share the machine: a quadratic text takes minutes.
-		if took := time.Since(start); took > 5*time.Second {
-			t.Errorf("%s: %d bytes take %v", name, len(src), took)
+}
+
+// Allocated bytes stand for work here, since they do not depend on the machine. BenchmarkHostileTexts has the times.
+// The test is not parallel, because the count is that of the process.
+func TestHostileTexts(t *testing.T) {
+	for name, shape := range hostileTexts() {
+		work := func(size int) uint64 {
+			src := []byte(shape(size))
+			var before, after runtime.MemStats
+			runtime.ReadMemStats(&before)
+			Parse("x.dlk", src)
+			out, _ := Format(src, "x.dlk")
+			runtime.ReadMemStats(&after)
+			if len(out) > 8*len(src) {
+				t.Errorf("%s: %d bytes are formatted into %d", name, len(src), len(out))
+			}
+			return after.TotalAlloc - before.TotalAlloc
 		}
-		if len(out) > 8*len(src) {
-			t.Errorf("%s: %d bytes are formatted into %d", name, len(src), len(out))
+		size := max(effort.Of(16<<10), 3<<10) // large enough to reach maxSuggestions
+		// Four times the text may cost eight times the work; quadratic growth would be sixteen.
+		if small, large := work(size), work(4*size); large > 8*small {
+			t.Errorf("%s: a text allocates %d bytes, and four times the text %d", name, small, large)
 		}
+	}
+}
+
+func BenchmarkHostileTexts(b *testing.B) {
+	shapes := hostileTexts()
+	for _, name := range slices.Sorted(maps.Keys(shapes)) {
+		b.Run(name, func(b *testing.B) {
+			src := []byte(shapes[name](64 << 10))
+			b.ReportAllocs()
+			for b.Loop() {
+				Parse("x.dlk", src)
+				Format(src, "x.dlk")
+			}
+		})
 	}
 }
 

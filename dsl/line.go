@@ -150,7 +150,7 @@ func (c *checker) unknownLine(r *row, w *word) {
 			return
 		}
 		if r.tokens[1].Value == "=" {
-			hint := "write `let " + w.Text + " = …`"
+			hint := "write `let " + usableLetName(w.Text) + " = …`"
 			if len(r.tokens) > 4 && (w.Text == "t" || w.Text == "T" || w.Text == "time") && !isOperator(r.tokens[3]) {
 				hint = "write `at " + r.tokens[2].Value + " " + r.tokens[3].Value + " …`"
 			}
@@ -225,7 +225,7 @@ func (c *checker) letName(w *word) {
 	switch {
 	case isServerName(w.Text):
 		c.fault(CodeReservedName, at, quote(w.Text)+" is a server", "s1, s2, … are the servers.", "give the let another name")
-	case isSetting(w.Text):
+	case reservedSetting(w.Text):
 		c.fault(CodeReservedName, at, quote(w.Text)+" is a setting", "In a condition it would not be clear which of the two is meant.", "give the let another name, or write `"+w.Text+" …` to set it")
 	case isKeyword(w.Text) || hyphenated(w.Text) != "":
 		c.fault(CodeReservedName, at, quote(w.Text)+" is a word of the language", "It can start or follow a number, so a let of that name could not be told from it.", "give the let another name")

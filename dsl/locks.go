@@ -74,7 +74,7 @@ func (c *checker) newName(w *word, full bool, tooMany string) bool {
 	case isServerName(w.Text):
 		c.fault(CodeReservedName, at, quote(w.Text)+" is a server", "s1, s2, … are the servers, and each keeps every lock.", "give the lock another name")
 		return false
-	case isLanguageWord(w.Text):
+	case reservedForLocks(w.Text):
 		c.fault(CodeReservedName, at, "no lock can be called "+quote(w.Text)+", which is a word of the language", "", "give it the name of what it protects: `lock stock`")
 		return false
 	case full:
@@ -145,7 +145,7 @@ func (r *row) listed(offset int) (names []string, after string) {
 	for _, t := range r.tokens {
 		switch {
 		case t.Pos.Offset < offset, slices.Contains([]string{",", "and", "&"}, t.Value):
-		case t.Type == tokIdent && !isLanguageWord(t.Value):
+		case t.Type == tokIdent && !reservedForLocks(t.Value) && !isVerb(t.Value) && t.Value != "use":
 			names = append(names, t.Value)
 		default:
 			return names, t.Value

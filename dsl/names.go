@@ -13,7 +13,9 @@ func (c *checker) names() {
 	c.cycles()
 	c.maybeNames()
 	for _, n := range c.named {
-		if !c.clients[n.name] && !c.mentioned[n.name] {
+		if !c.clients[n.name] && n.name == wordMe {
+			c.fault(CodeNoClient, n.at, "`me` is the client that acts, and no client acts here", "", "write the name")
+		} else if !c.clients[n.name] && !c.mentioned[n.name] {
 			hint := ""
 			if c.suggesting() {
 				hint = didYouMean(n.name, c.script.Clients, clientsHint(c.script.Clients))
@@ -58,9 +60,12 @@ func (c *checker) letNames() map[string]bool {
 			c.fault(CodeUnknownName, r.at, quote(r.name)+" is a line, not a number", "Only `where` asks whether a line is there: 1, or 0 if it is not.", "")
 			continue
 		}
-		detail, hint := "", "define it: `let "+r.name+" = …`"
+		detail, hint := "", "define it: `let "+usableLetName(r.name)+" = …`"
 		if w := strings.ToLower(r.name); w == "start" || w == "now" || w == "begin" || w == "beginning" {
 			hint = "time starts at tick 0"
+		}
+		if r.name == wordMe {
+			hint = meHint
 		}
 		if first := r.name[0]; r.actor != "" && (c.clients[r.name] || 'A' <= first && first <= 'Z') {
 			both := "`at 0 " + r.name + ", " + r.actor + " …`"
@@ -276,8 +281,11 @@ func (c *checker) unusedLets(used map[string]bool) {
 	for _, sc := range c.scopes {
 		for _, l := range sc.body.Lets {
 			if !used[l.Name] && !c.mentioned[l.Name] {
-				at := l.Span
-				c.fault(CodeUnusedLet, at, "nothing uses the let "+quote(l.Name), "", "delete it, or use it")
+				hint := "delete it, or use it"
+				if isSetting(l.Name) {
+					hint = "a let does not change the setting of its name; for that, write `" + l.Name + " …`"
+				}
+				c.fault(CodeUnusedLet, l.Span, "nothing uses the let "+quote(l.Name), "", hint)
 			}
 		}
 	}

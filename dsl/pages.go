@@ -66,6 +66,10 @@ func pages() []page {
 			"Numbers are whole, decimal (`010` is ten) and at most 9223372036854775807.",
 			"at 99999999999999999999 A read\n",
 			"at 99999 A read\n"},
+		{codeCommaInNumber, "a comma in a number",
+			"Numbers have no thousands separators. A comma separates values, so `any 1..60,000` would be the values 1 to 60, and 0.",
+			"at 0 A acquire ttl 30,000\n",
+			"at 0 A acquire ttl 30000\n"},
 
 		{CodeSyntax, "a line that does not parse",
 			"A line is one statement, and its first word says which one. The message names the place where the line stopped making sense, and what was expected there.",
@@ -101,7 +105,7 @@ func pages() []page {
 			"at 3 A read\n"},
 
 		{CodeReservedName, "a word of the language used as a name",
-			"No client may be a word of the language, or a sentence could be read in two ways. A `let` may not be a setting, a server, or a word that can start or follow a number.",
+			"Some words are reserved. A `let` may not be a server, a basic setting such as `servers`, or a word such as `until` that starts or ends a formula. A client or a lock may not be a basic verb, outcome or claim either. The reserved words never grow: a new word of the language takes no name away.",
 			"let servers = 3\nat servers A read\n",
 			"let count = 3\nat count A read\n"},
 		{CodeDuplicate, "something is said twice",
@@ -278,6 +282,10 @@ func pages() []page {
 			"A warning. The lines of steps are done only where a `use` puts them into the schedule.",
 			"steps job {\n  +1  read\n}\nat 0 A read\n",
 			"steps job {\n  +1  read\n}\n\nat 0 A use job\n"},
+		{codeDoubtfulComma, "a list that looks like one number",
+			"A warning. `1,500` is the two values 1 and 500. Leave the comma out for one number, or put a blank after it for a list.",
+			"at max(1,500) A read\n",
+			"at max(1, 500) A read\n"},
 
 		{CodeDivisionByZero, "division by zero",
 			"A formula divides by zero, or takes the remainder of a division by zero, with the values that its lets have in this run or cell.",

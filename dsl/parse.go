@@ -38,9 +38,11 @@ type file struct {
 	// the name is used.
 	misnamed map[string]bool
 	// named holds the names that lines declare for locks and resources.
-	named map[string]bool
-	lets  map[string]bool // every let of the file; nil until it is needed
-	short bool            // some line stands for several: steps, use, a list of clients, me
+	named   map[string]bool
+	numbers map[string]bool // the names of lets and of `maybe` lines
+	params  map[string]bool // the parameters of all steps
+	lets    map[string]bool // every let of the file; nil until it is needed
+	short   bool            // some line stands for several: steps, use, a list of clients, me
 	// emptySteps says that some use does nothing, which has been told.
 	emptySteps bool
 	written    *written // of a file that was written out: where its lines come from
@@ -87,7 +89,7 @@ func braces(tokens []lexer.Token) int {
 
 // readFile scans and parses a file. A line is its unit: a bad one costs one error and spoils no other.
 func readFile(name string, src []byte) *file {
-	f := &file{name: name, misnamed: map[string]bool{}, named: map[string]bool{}}
+	f := &file{name: name, misnamed: map[string]bool{}, named: map[string]bool{}, numbers: map[string]bool{}, params: map[string]bool{}}
 	if len(src) > MaxFileSize {
 		start := lexer.Position{Line: 1, Column: 1}
 		f.broken = true
@@ -103,12 +105,13 @@ func readFile(name string, src []byte) *file {
 	}
 	tokens := scan(text)
 	f.split(text, tokens)
-	f.parse(tokens)
+	f.parse(f.splitSubtractions(tokens))
 	return f
 }
 
 // parse gives every row its tree.
 func (f *file) parse(tokens []lexer.Token) {
+	f.markSubjects(tokens)
 	lex, err := lexer.Upgrade(&tokenList{tokens: tokens}, tokWhitespace, tokComment)
 	if err != nil { // cannot be: a tokenList has no errors
 		return
@@ -124,7 +127,7 @@ func (f *file) parse(tokens []lexer.Token) {
 			if inSteps > 0 || r.tokens[0].Value == "steps" {
 				inSteps += braces(r.tokens)
 			}
-			if !r.bad && f.checkCharacters(r) && f.checkTokens(r) {
+			if !r.bad && f.checkCharacters(r) && f.checkTokens(r) && f.checkCommas(r) {
 				f.parseRow(lex, r, inSteps > 0)
 			}
 		} else {
@@ -177,12 +180,7 @@ func (f *file) split(text string, tokens []lexer.Token) {
 		case t.Type == tokNewline || t.EOF():
 			r.tokens = kept[from:len(kept):len(kept)]
 			r.text = text[r.start.Offset:t.Pos.Offset]
-			if len(r.tokens) > 1 && r.tokens[0].Value == "let" && isKeyword(r.tokens[1].Value) {
-				f.misnamed[r.tokens[1].Value] = true
-			}
-			if len(r.tokens) > 1 && (r.tokens[0].Value == "lock" || r.tokens[0].Value == "resource") {
-				f.named[r.tokens[1].Value] = true
-			}
+			f.noteDeclared(r.tokens)
 			f.rows = append(f.rows, r)
 			from = len(kept)
 			r = &row{number: r.number + 1, start: lexer.Position{Offset: t.Pos.Offset + len(t.Value), Line: t.Pos.Line + 1, Column: 1}}
@@ -259,8 +257,6 @@ func (f *file) checkTokens(r *row) bool {
 			if !f.checkString(r, t) {
 				return false
 			}
-		case tokKeyword:
-			f.short = f.short || t.Value == wordMe
 		case tokIdent:
 			if len(t.Value) > MaxNameLength {
 				f.syntaxFault(r, CodeNameTooLong, f.tokenSpan(t), fmt.Sprintf("a name has at most %d characters", MaxNameLength), "", "shorten it")
@@ -305,6 +301,10 @@ func oddHint(r *row, i int) string {
 			return "numbers are whole, and a range has two dots: 1..5"
 		case i+1 == len(r.tokens) || !adjacent(r.tokens[i], next):
 			return "leave it out: a line ends a statement"
+		case i == 2 && r.tokens[0].Value == "let":
+			return r.repairedLet()
+		case i == 1 && isVerb(next.Value):
+			return "write `at T " + before.Value + " " + next.Value + " …`"
 		case before.Type == tokIdent && isVerb(next.Value):
 			if i > 2 && r.tokens[i-2].Type == tokIdent { // A lock.acquire()
 				before = r.tokens[i-2]
@@ -325,9 +325,9 @@ func oddHint(r *row, i int) string {
 		case next.Value == "=":
 			return "write `=` alone"
 		case i == 2 && r.tokens[0].Value == "let" && next.Type == tokInt:
-			return "write `let " + before.Value + " = " + next.Value + "`"
+			return r.repairedLet()
 		case i == 2 && r.tokens[0].Value == "let":
-			return "a let is a number and names no type: `let " + before.Value + " = 10`"
+			return "a let is a number and names no type: `let " + usableLetName(before.Value) + " = 10`"
 		case before.Type == tokInt && next.Type == tokInt || before.Type == tokServer && next.Type == tokServer:
 			return "a range has two dots: " + before.Value + ".." + next.Value
 		case i+1 == len(r.tokens) && i > 0:
@@ -387,7 +387,7 @@ func (f *file) parseRow(lex *lexer.PeekingLexer, r *row, inSteps bool) {
 		switch {
 		case next.EOF() || next.Type == tokNewline:
 			r.tree = tree
-			f.short = f.short || tree.short()
+			f.short = f.short || tree.short() || r.usesMe()
 			if at := r.bareOwner(); at > 0 && !inSteps {
 				f.unexpected(r, r.tokens[at].Pos, "(expected Quoted)")
 			}

@@ -53,7 +53,11 @@ func (c *checker) sessionsOpened() {
 		switch {
 		case c.mentioned[who] || as == "" && opened[who] || slices.Contains(ids, as):
 		case as != "" && len(ids) > 0:
-			c.fault(CodeNoSession, c.f.rowSpan(u.row), "no session is called "+quote(as), "", didYouMean(as, ids, openHint(u.step, as)))
+			hint := openHint(u.step, as)
+			if near := Nearest(as, ids); near != "" { // not "did you mean", which --fix would put in place of the whole line
+				hint = "write `as \"" + near + "\"`"
+			}
+			c.fault(CodeNoSession, c.f.rowSpan(u.row), "no session is called "+quote(as), "", hint)
 		default:
 			c.fault(CodeNoSession, c.f.rowSpan(u.row), quote(who)+" has opened no session", "", openHint(u.step, as))
 		}

@@ -47,7 +47,7 @@ func (c *checker) stepLine(l *stepLine) {
 			who = &word{Pos: l.At.Pos, Text: name}
 		}
 		s.Actor = Actor{Span: c.f.wordSpan(who), Client: who.Text}
-		c.client(who)
+		c.client(who, l.Doing)
 		c.doing(s, l.Doing, byClient)
 	}
 	sc.body.Steps = append(sc.body.Steps, s)
@@ -58,18 +58,20 @@ func (l *stepLine) timeless(f *file) string {
 	if l.At == nil || !isVerb(l.Actor.Client.Text) && l.Actor.Client.Text != "use" {
 		return ""
 	}
-	if name := l.At.Expr.name(); !f.isLet(name) && !isLanguageWord(name) {
+	if name := l.At.Expr.name(); !f.isLet(name) && !reservedForClients(name) {
 		return name
 	}
 	return ""
 }
 
 // client notes a client that acts, and checks its name.
-func (c *checker) client(w *word) {
+func (c *checker) client(w *word, d *doing) {
 	if c.clients[w.Text] {
 		return
 	}
-	if isLanguageWord(w.Text) {
+	// An unreserved verb is a client's name if another verb follows it.
+	noActor := (isVerb(w.Text) || w.Text == "use") && !isVerb(d.Verb.Text)
+	if reservedForClients(w.Text) || noActor {
 		at := c.f.wordSpan(w)
 		if isVerb(w.Text) || w.Text == "use" {
 			hint := "write `A " + w.Text + " …`"
@@ -127,7 +129,7 @@ func (c *checker) netPart(s *Step, l *netPart) {
 	switch {
 	case isServerName(l.Client.Text):
 		c.fault(CodeWrongActor, at, "`"+l.Verb.Text+"` names a client first", "A cut lies between one client and servers.", "write `"+l.Verb.Text+" A from "+l.Client.Text+"`")
-	case isLanguageWord(l.Client.Text):
+	case reservedForClients(l.Client.Text):
 		c.fault(CodeReservedName, at, "no client can be called "+quote(l.Client.Text)+", which is a word of the language", "", "write `"+l.Verb.Text+" A from s1..s3`")
 	default:
 		c.named = append(c.named, nameRef{name: l.Client.Text, at: at})
@@ -231,7 +233,7 @@ func (c *checker) wrongVerb(s *Step, d *doing, by actors, known bool) {
 // resource do stands at a time of the schedule, and so does what another client does.
 func (c *checker) namedInBlock(d *doing) bool {
 	line := c.row.tokens
-	from := slices.IndexFunc(line, func(t lexer.Token) bool { return t.Pos == d.Verb.Pos })
+	from := slices.IndexFunc(line, func(t lexer.Token) bool { return t.Pos.Offset == d.Verb.Pos.Offset })
 	to := from + 1 // where the actor ends
 	for to < len(line) && (line[to].Type == tokServer || slices.Contains([]string{"..", ",", "and", "&"}, line[to].Value)) {
 		to++

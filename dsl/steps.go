@@ -25,13 +25,28 @@ func (l *line) short() bool {
 	return false
 }
 
+// usesMe reports whether `me` stands in the place of a text. Elsewhere it is an ordinary name.
+func (r *row) usesMe() bool {
+	if !slices.ContainsFunc(r.tokens, func(t lexer.Token) bool { return t.Value == wordMe }) {
+		return false
+	}
+	for name, kind := range r.names() {
+		if name.text == wordMe && kind == placeOfText {
+			return true
+		}
+	}
+	return false
+}
+
+const meHint = "`me` is the name of the client that acts, as a text of its step"
+
 // many tells whether the actor is a list of clients.
 func (a *actor) many() bool { return a.To != nil || len(a.More) > 0 }
 
 // bareOwner finds an owner id without quotes, 0 if there is none.
 func (r *row) bareOwner() int {
 	for i := 1; i < len(r.tokens); i++ {
-		if t := r.tokens[i]; r.tokens[i-1].Value == "as" && t.Type == tokIdent && (r.tree.Step != nil || r.tree.After != nil) {
+		if t := r.tokens[i]; r.tokens[i-1].Value == "as" && t.Type == tokIdent && t.Value != wordMe && (r.tree.Step != nil || r.tree.After != nil) {
 			return i
 		}
 	}
@@ -261,9 +276,6 @@ func collectNames(v reflect.Value, kind placeKind, found map[nameAt]placeKind) {
 		case *ownerID:
 			found[nameAt{n.Text, n.Pos.Offset}] = placeOfText
 		case *useItem:
-			if n.Me != "" {
-				found[nameAt{n.Me, n.Pos.Offset}] = placeOfText
-			}
 			if n.N.name() != "" {
 				kind = placeOfArgument
 			}

@@ -333,6 +333,8 @@ func (c *checker) message(s *Step, it *item, m *message, reply bool) {
 	switch {
 	case out.Lost && m.Lost != lost:
 		c.fault(CodeUnknownSuffix, out.Span, map[bool]string{false: "`lost` belongs to a reply", true: "`never` belongs to a request"}[reply], "", "write `"+map[bool]string{false: "arrives never", true: "reply lost"}[reply]+"`")
+	case len(other) > 0 && (s.Verb == Read || s.Verb.Writes()):
+		out.Servers = c.servers(other) // refused by the caller, whichever word stands before them
 	case len(other) > 0:
 		c.servers(other)
 		c.fault(CodeUnknownSuffix, out.Span, "a request arrives `at` servers, a reply comes `from` them", "", "write `"+place+"`")

@@ -109,11 +109,11 @@ func (c *checker) suffixHint(rule *verbRule, it *item, isNumber bool, before *it
 		return "time is counted in ticks, without a unit"
 	case isNumber && before != nil && before.Wait != nil:
 		return "write `wait until +" + word + "`"
-	case isNumber && len(rule.needs) > 0:
+	case isNumber && len(rule.needs) > 0 && (rule.needs[0] == "ttl" || rule.needs[0] == "for"):
 		return "write `" + rule.needs[0] + " " + word + "`"
 	case lower == "lock" || lower == "mutex":
 		return "there is one lock, and it has no name"
-	case slices.Contains([]string{"delay", "delayed", "late", "latency", "takes", "after", "slow"}, lower):
+	case slices.Contains([]string{"delay", "delayed", "late", "latency", "takes", "after", "slow"}, lower) && slices.Contains(rule.suffixes, partReply):
 		return "a request lands at its `arrives +N`, an answer is heard at its `reply +N`"
 	case rule.verb == Acquire && slices.Contains([]string{"exclusive", "alone", "write", "writer"}, lower):
 		return "leave it out: an acquire without `shared` has the lock alone"
@@ -130,7 +130,9 @@ func (c *checker) suffixHint(rule *verbRule, it *item, isNumber bool, before *it
 		return "write `watchdog every K`"
 	case lower == "then":
 		return "each step has a line of its own: `at T CLIENT …`, or `+N …` in the block of the step before it"
-	case lower == "timeout" || lower == "block" || lower == "blocking":
+	case lower == "timeout" && rule.verb != Acquire && slices.Contains(rule.suffixes, partReply):
+		return "only `acquire` has a timeout; for an answer that never comes, write `reply lost`"
+	case rule.verb == Acquire && (lower == "timeout" || lower == "block" || lower == "blocking"):
 		return "write `retry every 1 until +N`, or with `waiting queue` `wait until +N`"
 	case slices.Contains([]string{"lease", "expire", "expires", "duration", "seconds", "px", "ex"}, lower) && slices.Contains(rule.suffixes, "ttl"):
 		return "write `ttl N`"

@@ -15,6 +15,8 @@ func (c *checker) unlockedWriters() {
 		switch s.Verb {
 		case Acquire, Assume: // who assumes is meant to be wrong
 			acquires[s.Actor.Client] = true
+		case Renew:
+			acquires[s.Actor.Client] = acquires[s.Actor.Client] || s.Recreate
 		case Append, Write, Do:
 			if first[s.Actor.Client] == nil {
 				first[s.Actor.Client] = s

@@ -46,8 +46,8 @@ func (c *checker) oldCopies() {
 		if x.step.When.Kind == At {
 			hint = "put `at T " + who + " read` between the acquire and this line"
 		}
-		c.fault(CodeOldCopy, x.step.Span, quote(who)+" appends and never reads after its grant",
-			fmt.Sprintf("An append writes the client's copy with the text after it. This copy is older than the grant, so the line would write over what %s wrote (line %d).", x.by.client, x.by.line), hint)
+		c.fault(CodeOldCopy, x.step.Span, quote(who)+" appends without a read since its grant",
+			fmt.Sprintf("An append writes the client's copy with the text after it. This copy is older than the grant, so the line can write over what %s writes (line %d).", x.by.client, x.by.line), hint)
 	}
 }
 
@@ -82,9 +82,16 @@ type copyWrite struct {
 type copyClient struct {
 	steps   []timed // at absolute ticks, in file order
 	fresh   []int64 // ticks at which its copy is surely renewed
+	nested  []int64 // the earliest ticks of its reads in blocks
 	read    int64   // the last tick of its reads at absolute ticks
 	unknown bool    // an acquire or a read comes at a tick that is not known
 	reads   bool    // and it is a read, or one that is made again and again
+}
+
+// readsInBlock reports whether some block of the client may read between two ticks, both included.
+func (cl *copyClient) readsInBlock(from, to int64) bool {
+	i, _ := slices.BinarySearch(cl.nested, from)
+	return i < len(cl.nested) && cl.nested[i] <= to
 }
 
 // copyWalk goes through the steps of one scope.
@@ -145,6 +152,10 @@ func (w *copyWalk) note(s *Step, t int64, open bool) {
 		default:
 			w.fixed = append(w.fixed, x)
 		}
+		if s.Verb == Read && s.When.Kind == After {
+			cl := w.client(s.Actor.Client)
+			cl.nested = append(cl.nested, t)
+		}
 		if !open && (s.Verb == Read || s.Verb == Append || s.Verb == Write) {
 			cl := w.client(s.Actor.Client)
 			cl.fresh = append(cl.fresh, t)
@@ -191,6 +202,7 @@ func (w *copyWalk) suspects() []*oldCopy {
 	}
 	for _, cl := range w.clients {
 		slices.Sort(cl.fresh)
+		slices.Sort(cl.nested)
 		slices.SortStableFunc(cl.steps, func(a, b timed) int { return cmp.Compare(a.t, b.t) })
 	}
 	var out []*oldCopy
@@ -232,12 +244,15 @@ func (w *copyWalk) freshBefore(cl *copyClient, t int64) int64 {
 // copyBlock looks for the first append from an old copy below one acquire.
 type copyBlock struct {
 	*copyWalk
-	since int64 // when the copy was renewed last before the acquire
-	out   []*oldCopy
+	granted int64 // the earliest tick of the innermost grant
+	since   int64 // when the copy was renewed last before the acquire
+	out     []*oldCopy
 }
 
 // grant looks at the blocks of an acquire; t is the earliest tick of the grant, open tells whether it may come later.
 func (b *copyBlock) grant(acquire *Step, t int64, open bool) {
+	defer func(outer int64) { b.granted = outer }(b.granted)
+	b.granted = t
 	for _, o := range acquire.Outcomes {
 		b.lines(o.Steps, t, open, !slices.Contains(o.Words, "granted"))
 	}
@@ -261,7 +276,7 @@ func (b *copyBlock) lines(list []*Step, t int64, open, fresh bool) bool {
 			b.grant(s, at, late || s.Persists())
 			continue
 		case Append:
-			if !fresh && !slices.Contains(s.Guards, "version") {
+			if !fresh && !b.clients[s.Actor.Client].readsInBlock(b.granted, at) && !slices.Contains(s.Guards, "version") {
 				if by := b.written(s, at, late, b.since); by != nil {
 					b.out = append(b.out, &oldCopy{s, by})
 				}
@@ -283,15 +298,15 @@ func (w *copyWalk) atTicks(cl *copyClient) []*oldCopy {
 		return nil
 	}
 	var out []*oldCopy
-	granted, fresh, since := false, false, int64(math.MinInt64)
+	granted, fresh, since := int64(unknown), false, int64(math.MinInt64)
 	for _, x := range cl.steps {
 		switch x.step.Verb {
 		case Acquire:
-			granted, fresh, since = true, anyRead(x.step), w.freshBefore(cl, x.t)
+			granted, fresh, since = x.t, anyRead(x.step), w.freshBefore(cl, x.t)
 		case Read, Write:
 			fresh = true
 		case Append:
-			if granted && !fresh && !slices.Contains(x.step.Guards, "version") {
+			if granted != unknown && !fresh && !cl.readsInBlock(granted, x.t) && !slices.Contains(x.step.Guards, "version") {
 				if by := w.written(x.step, x.t, len(x.step.Messages) > 0, since); by != nil {
 					out = append(out, &oldCopy{x.step, by})
 				}

@@ -24,11 +24,14 @@ func (c *checker) lateLines() {
 		}
 		w.means = c.meansLate(sc, roots)
 		moves := map[string]int{} // by client: what may move a lease of it
-		for _, s := range roots {
+		ownerCheck, _ := c.word(sc, "owner-check")
+		visitSteps(roots, func(s *Step) {
 			if s.Verb == Acquire || s.Verb == Renew {
 				moves[s.Actor.Client]++
 			}
-		}
+			// Another client may extend the lease, and so does a server whose clock stands.
+			w.means = w.means || s.As != "" || s.Frozen || ownerCheck != "on" && (s.Verb == Renew || s.Watchdog != nil)
+		})
 		for _, s := range roots {
 			w.acquire(s, moves[s.Actor.Client] > 1 || s.When.Kind == Every)
 		}
@@ -55,7 +58,7 @@ func (c *checker) meansLate(sc *scope, roots []*Step) bool {
 	if leases == "off" || swept || judge != "server" || judged {
 		return true
 	}
-	if slices.ContainsFunc(roots, func(s *Step) bool { return len(s.Actor.Servers) > 0 && s.Verb == Clock || s.As != "" }) {
+	if slices.ContainsFunc(roots, func(s *Step) bool { return len(s.Actor.Servers) > 0 && s.Verb == Clock }) {
 		return true
 	}
 	return c.claims(sc, func(e *Expect) bool {
@@ -86,7 +89,9 @@ type lateWalk struct {
 // acquire looks at the blocks of a step, and for a grant at the time of their lines too, unless its lease may be moved.
 func (w *lateWalk) acquire(s *Step, moved bool) {
 	ttl := int64(unknown)
-	if s.Verb == Acquire && s.TTL != nil && s.TTL.N != nil && s.Watchdog == nil && !moved && !w.means {
+	// A server that gets the request after the grant begins its lease later.
+	staggered := slices.ContainsFunc(s.Messages, func(m Message) bool { return !m.Reply && !m.Lost && len(m.Servers) > 0 })
+	if s.Verb == Acquire && s.TTL != nil && s.TTL.N != nil && s.Watchdog == nil && !staggered && !moved && !w.means {
 		ttl = w.value(s.TTL.N)
 	}
 	for _, o := range s.Outcomes {

@@ -24,6 +24,10 @@ func (f *file) unexpected(r *row, pos lexer.Position, message string) {
 		r.bad, f.broken = true, true
 		return
 	}
+	if n, ok := numberAround(r.groupedNumbers(), pos.Offset); ok { // no list can stand here
+		f.commaInNumber(r, n)
+		return
+	}
 	if word, from := hyphenSlip(r, i); word != "" {
 		f.syntaxFault(r, CodeSyntax, f.textSpan(r.tokens[from].Pos, word), quote(word)+" is not a word of the language", "", didYouMean(word, hyphenWords(), ""))
 		return

@@ -43,7 +43,7 @@ var suffixTopics = []topic{
 	{name: "rate", what: "how fast a clock runs",
 		text: "`rate 3/2` counts three ticks while two pass in the world, `rate 9/10` is slow, and `rate 1` runs with the world again. It counts from what the clock shows then, and rounds down. Both numbers are 1 to 1,000.", example: "servers 1\n\nat 0 s1 clock rate 3/2\nat 0 A acquire ttl 10\n\nexpect at 6 A holds\nexpect at 7 nobody holds\n", see: "clock judge ttl"},
 	{name: "retry", what: "ask again until granted",
-		text: "`retry every K` asks K ticks after the last answer, to the horizon or to `until T`; `until +N` counts from the first try.", example: "at 0 A acquire ttl 10\nat 3 B acquire ttl 10 retry every 2 until 20\n\nexpect at 11 B granted\nexpect B blocked 8\n", see: "acquire horizon starvation"},
+		text: "`retry every K` asks K ticks after the denial, to the horizon or to `until T`; `until +N` counts from the first try.", example: "at 0 A acquire ttl 10\nat 3 B acquire ttl 10 retry every 2 until 20\n\nexpect at 11 B granted\nexpect B blocked 8\n", see: "acquire horizon starvation"},
 	{name: "shared", what: "take the lock beside others who share it",
 		text: "Readers and one writer: any number of shared leases live side by side, and an acquire without the word waits until all of them are over. A shared lease is no right to write: a write under it is an `unlocked-write`.", example: "at 0 A acquire shared ttl 10\nat 1 B acquire shared ttl 5\nat 2 C acquire ttl 10 retry every 1\n\nexpect at 2  B holds\nexpect at 10 C granted\nexpect no overlap\n", see: "acquire permits starvation unlocked-write"},
 	{name: "afresh", what: "forget first what was seen of others' leases",

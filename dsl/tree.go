@@ -112,7 +112,6 @@ type (
 		Pos    lexer.Position
 		EndPos lexer.Position
 		Text   *quoted `parser:"@@ |"` // "A", me or a number
-		Me     string  `parser:"@'me' |"`
 		N      *expr   `parser:"@@"`
 	}
 	closeLine struct {
@@ -231,14 +230,14 @@ type (
 		Value *quoted `parser:"( 'value' @@ |"`
 		Who   *word   `parser:"@@"`
 		What  *word   `parser:"@@"`
-		Of    *name   `parser:"((?! 'of') @@)? )"` // A holds stock
+		Of    *name   `parser:"((?! 'of' Ident) @@)? )"` // A holds stock
 	}
 	subject struct {
 		Name    *word `parser:"@@"` // A never granted, A blocked N, A token N, LAW [N]
 		Never   *word `parser:"( 'never' @@ |"`
 		Blocked *expr `parser:"'blocked' @@ |"`
 		Token   *expr `parser:"'token' @@ |"`
-		N       *expr `parser:"(?! 'of') @@ )?"`
+		N       *expr `parser:"(?! 'of' Ident) @@ )?"`
 	}
 
 	name struct { // a word that is none of the language

@@ -332,6 +332,11 @@ func (w *writer) arguments(r *row, call *useCall, d *steps, at *scene) map[strin
 	if len(d.params) > 0 {
 		form += "(" + strings.Join(d.params, ", ") + ")"
 	}
+	if numbers := r.groupedNumbers(); len(numbers) > 0 && len(call.Args) > len(d.params) {
+		w.f.fault(CodeArguments, w.f.numberSpan(r, numbers[0]), fmt.Sprintf("%s takes %s, not %d", quote(form), takes(len(d.params)), len(call.Args)),
+			commaRule, "write "+quote(numbers[0].Plain())+" if it is one number")
+		return nil
+	}
 	if len(call.Args) != len(d.params) {
 		w.f.fault(CodeArguments, w.f.wordSpan(call.Name), fmt.Sprintf("%s takes %s, not %d", quote(form), takes(len(d.params)), len(call.Args)), fmt.Sprintf("Line %d has these steps.", d.row.number), "write "+d.example(r.given(call)))
 		return nil
@@ -390,8 +395,7 @@ func takes(n int) string {
 
 // fill gives the tokens of a row from lo up to hi, with what parameters and `me` stand for in their places.
 func (w *writer) fill(r *row, lo, hi int, at *scene) []lexer.Token {
-	mine := func(t lexer.Token) bool { return t.Type == tokKeyword && t.Value == wordMe }
-	if len(at.args) == 0 && !slices.ContainsFunc(r.tokens[lo:hi], mine) {
+	if len(at.args) == 0 && !slices.ContainsFunc(r.tokens[lo:hi], func(t lexer.Token) bool { return t.Value == wordMe }) {
 		return r.tokens[lo:hi]
 	}
 	names := w.names[r]
@@ -401,17 +405,17 @@ func (w *writer) fill(r *row, lo, hi int, at *scene) []lexer.Token {
 	}
 	out := make([]lexer.Token, 0, hi-lo)
 	for _, t := range r.tokens[lo:hi] {
-		_, named := names[nameAt{t.Value, t.Pos.Offset}]
+		kind, named := names[nameAt{t.Value, t.Pos.Offset}]
 		arg := at.args[t.Value]
+		mine := t.Value == wordMe && named && arg == nil && (kind == placeOfText || kind == placeOfArgument && !w.f.isLet(wordMe))
 		switch {
 		case len(out) > MaxLineTokens:
 			return out // the line is too long, and will be told so
-		case mine(t) && at.client == "" && at.lost: // whose block it is cannot be known
+		case mine && at.client == "" && at.lost: // whose block it is cannot be known
 			t.Type, t.Value = tokString, `""`
-		case mine(t) && r.tree.Let != nil: // a let of that name
-		case mine(t) && at.client == "":
+		case mine && at.client == "":
 			w.f.fault(CodeNoClient, w.f.tokenSpan(t), "`me` is the client that acts, and no client acts here", "", "write the name")
-		case mine(t) && named:
+		case mine:
 			t.Type, t.Value = tokString, `"`+at.client+`"`
 		case named && arg != nil:
 			out = append(out, arg...)

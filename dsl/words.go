@@ -13,18 +13,6 @@ func OutcomeWords() []string {
 	return []string{"granted", "denied", "renewed", "lost", "released", "expired", "taken", "accepted", "rejected", "yes", "no", "unheard", "skipped", "heard", "done", "connected"}
 }
 
-// isKeyword tells whether w can start or follow an operand. Such a word is never the name of a let, and because the
-// lexer says so, no expression can swallow the word that ends it.
-func isKeyword(w string) bool {
-	switch w {
-	case "any", "min", "max", "not", "and", "or", "none", "nobody", "on", "off", "in", "iff", "step", "by", "to", "until", "every",
-		"when", "at", "from", "over", "never", "lost", "stop", "majority", "retry", "watchdog", "keepalive", "as", "recreate", "if", "guard",
-		"arrives", "reply", "value", "resource", wordMe:
-		return true
-	}
-	return false
-}
-
 // hyphenated gives the word with a hyphen that text starts with, or "". Only these words hold a hyphen: in a name it is
 // a subtraction.
 func hyphenated(text string) string {
@@ -62,12 +50,12 @@ func suffixWords() []string {
 	return []string{"ttl", "shared", "on", "quorum", "steal", "give up", "retry", "wait", "watchdog", "as", "recreate", "if", "guard", "arrives", "reply", "for", "until", "from", "stop", "empty", "wiped", "frozen", "rate", "afresh"}
 }
 
-// isLanguageWord tells whether w is a word of the language, which no client may be called.
+// isLanguageWord tells whether w is a word of the language. Which of them cannot be names is in reserved.go.
 func isLanguageWord(w string) bool {
 	if w == "ask" { // it only starts a line, and is a natural name for steps that ask for the lock
 		return false
 	}
-	if isKeyword(w) {
+	if isKeyword(w) || w == wordMe {
 		return true
 	}
 	for _, list := range [...][]string{SettingNames(), OutcomeWords(), LawWords(), statementWords(), suffixWords(), verbWords(),

@@ -131,7 +131,7 @@ func (f *file) writeOut() (*Script, Diagnostics) {
 		return check(&file{name: f.name}), f.diagnostics()
 	}
 	empty := w.unused()
-	out := &file{name: f.name, misnamed: map[string]bool{}, named: f.named, emptySteps: empty, broken: f.broken || f.faults.HasErrors(), written: &written{rows: f.rows, from: w.from}}
+	out := &file{name: f.name, misnamed: map[string]bool{}, named: f.named, numbers: f.numbers, params: f.params, emptySteps: empty, broken: f.broken || f.faults.HasErrors(), written: &written{rows: f.rows, from: w.from}}
 	text := w.text.String()
 	w.tokens = append(w.tokens, lexer.EOFToken(lexer.Position{Offset: len(text)}))
 	out.split(text, w.tokens)

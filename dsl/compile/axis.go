@@ -6,13 +6,15 @@ import (
 	"strings"
 
 	"dlock/dsl"
+	"dlock/internal/thousands"
 )
 
 // Axis is one dimension of a sweep with all of its values.
 type Axis struct {
-	Name   string
-	Span   dsl.Span // zero when it comes from the command line
-	values []int64
+	Name    string
+	Span    dsl.Span // zero when it comes from the command line
+	values  []int64
+	setting bool // false for a let, which shadows a setting of its name
 }
 
 // Len is the number of values.
@@ -48,6 +50,11 @@ func ParseAxis(text string) (AxisSpec, error) {
 	for number := range strings.FieldsFuncSeq(list, func(r rune) bool { return strings.ContainsRune(",:. ", r) }) {
 		if tooLarge(number) {
 			return AxisSpec{}, fmt.Errorf("%s is too large a number for %s", number, name)
+		}
+	}
+	for _, n := range thousands.Find(list) {
+		if n.Verdict == thousands.Certain || strings.HasSuffix(list[:n.Offset], ":") { // a step is never a list
+			return AxisSpec{}, fmt.Errorf("%s: the number %s has a comma, which separates values; write %s", text, n.Text, n.Plain())
 		}
 	}
 	a := AxisSpec{Name: name, Step: 1}
@@ -151,6 +158,10 @@ func specAxes(specs []AxisSpec, lets []string, faults *faultList) []Axis {
 func specAxis(spec AxisSpec, lets []string, room axisRoom) (a Axis, p problem) {
 	a.Name = spec.Name
 	setting := settingIndex(spec.Name)
+	if slices.Contains(lets, spec.Name) {
+		setting = -1
+	}
+	a.setting = setting >= 0
 	switch {
 	case setting < 0 && !slices.Contains(lets, spec.Name):
 		p = badAxis("the file has no let or setting %q", spec.Name)
@@ -168,7 +179,7 @@ func specAxis(spec AxisSpec, lets []string, room axisRoom) (a Axis, p problem) {
 			}
 			if !ok {
 				p = badAxis("%s cannot be %q", spec.Name, item.Word)
-				p.hint = takes(spec.Name)
+				p.hint = a.takes()
 				return a, p
 			}
 			if p = room.fits(len(a.values), 1); p.code != "" {
@@ -177,7 +188,7 @@ func specAxis(spec AxisSpec, lets []string, room axisRoom) (a Axis, p problem) {
 			a.values = append(a.values, w)
 		case setting >= 0 && !slices.Contains(dsl.SettingWords(spec.Name), "number"):
 			p = badAxis("%s cannot be a number", spec.Name)
-			p.hint = takes(spec.Name)
+			p.hint = a.takes()
 			return a, p
 		default:
 			if a.values, p = room.expand(a.values, item.Lo, item.Hi, spec.Step); p.code != "" {
@@ -191,18 +202,18 @@ func specAxis(spec AxisSpec, lets []string, room axisRoom) (a Axis, p problem) {
 	return a, p
 }
 
-func takes(setting string) string {
-	if settingIndex(setting) < 0 {
-		return setting + " takes numbers"
+func (a *Axis) takes() string {
+	if !a.setting {
+		return a.Name + " takes numbers"
 	}
-	return setting + " takes " + orList(dsl.SettingWords(setting))
+	return a.Name + " takes " + orList(dsl.SettingWords(a.Name))
 }
 
 // blockAxes computes the axes of a sweep block. Their bounds may use the file's names, but none that the sweep varies.
 func blockAxes(b *dsl.Block, bodies []*dsl.Body, over []setValue, room axisRoom, faults *faultList) []Axis {
 	axes := make([]Axis, 0, len(b.Axes))
 	for _, a := range b.Axes {
-		axes = append(axes, Axis{Name: a.Name, Span: a.Span})
+		axes = append(axes, Axis{Name: a.Name, Span: a.Span, setting: a.Setting})
 	}
 	// A scope in which the swept names vary tells which names a bound may use, and their values.
 	sc := newScope(bodies, axes, over)

@@ -107,7 +107,7 @@ func choices(s *dsl.Script, b *dsl.Block, h *dsl.Hole, name string, over []setVa
 	if b != nil {
 		bodies = append(bodies, &b.Body)
 		for _, a := range b.Axes {
-			axes = append(axes, Axis{Name: a.Name, Span: a.Span})
+			axes = append(axes, Axis{Name: a.Name, Span: a.Span, setting: a.Setting})
 		}
 	}
 	others := slices.DeleteFunc(slices.Clone(over), func(v setValue) bool { return v.name == name })

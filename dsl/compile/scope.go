@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"dlock/dsl"
+	"dlock/internal/thousands"
 )
 
 // origin says where a name's value comes from.
@@ -87,12 +88,12 @@ func newScope(bodies []*dsl.Body, axes []Axis, over []setValue) *scope {
 		}
 	}
 	for i := range axes {
-		if slot, ok := s.slot(axes[i].Name); ok {
+		if slot, ok := s.slot(axes[i].Name, axes[i].setting); ok {
 			s.nodes[slot] = node{name: axes[i].Name, from: byAxis, axis: i, span: axes[i].Span, varies: true}
 		}
 	}
 	for _, o := range over {
-		slot, ok := s.slot(o.name)
+		slot, ok := s.slot(o.name, o.setting)
 		if !ok {
 			continue // a let of another block
 		}
@@ -156,7 +157,7 @@ func (s *scope) leaf(e dsl.Expr) (int32, bool) {
 	if !ok {
 		return 0, false
 	}
-	if i, ok := s.slot(r.Name); ok {
+	if i, ok := s.slot(r.Name, r.Setting); ok {
 		return i, true
 	}
 	i, ok := s.maybes[r.Name]
@@ -174,10 +175,11 @@ func (s *scope) exprVaries(e dsl.Expr) bool {
 	return varies
 }
 
-// slot finds a let or a setting by its name; no let may have a setting's name.
-func (s *scope) slot(name string) (int32, bool) {
-	if i := settingIndex(name); i >= 0 {
-		return i, true
+// slot finds a let or a setting by its name. The two may share a name, so the caller says which it means.
+func (s *scope) slot(name string, setting bool) (int32, bool) {
+	if setting {
+		i := settingIndex(name)
+		return i, i >= 0
 	}
 	i, ok := s.lets[name]
 	return i, ok
@@ -229,9 +231,10 @@ func (s *scope) sort() {
 
 // setValue is one override from the command line, understood.
 type setValue struct {
-	name  string
-	value int64
-	text  string // only for initial
+	name    string
+	value   int64
+	text    string // only for initial
+	setting bool   // false for a let or a `maybe` line, which shadow a setting of their name
 }
 
 // Override is a value from the command line that goes before everything that the file says: a let or a setting by name,
@@ -256,6 +259,9 @@ func overrides(s *dsl.Script, over []Override, faults *faultList) []setValue {
 
 func parseOverride(o Override, lets, maybes []string) (v setValue, problem, hint string) {
 	v.name = o.Name
+	if found := thousands.Find(o.Value); len(found) == 1 && found[0].Text == strings.TrimPrefix(o.Value, "-") && o.Name != "initial" {
+		return v, fmt.Sprintf("%s cannot be %s: it takes one value, and a number has no comma", o.Name, o.Value), "write `" + o.Name + "=" + strings.ReplaceAll(o.Value, ",", "") + "`"
+	}
 	if slices.Contains(maybes, o.Name) {
 		if o.Value != "0" && o.Value != "1" {
 			return v, fmt.Sprintf("%s cannot be %q", o.Name, o.Value), "it is a `maybe` line: 1 if it is there, 0 if it is not"
@@ -278,6 +284,7 @@ func parseOverride(o Override, lets, maybes []string) (v setValue, problem, hint
 	if i < 0 {
 		return v, fmt.Sprintf("the file has no let or setting %q", o.Name), didYouMean(o.Name, slices.Concat(lets, maybes))
 	}
+	v.setting = true
 	if i == setInitial {
 		v.text = o.Value
 		return v, "", ""

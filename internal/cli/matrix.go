@@ -14,6 +14,7 @@ import (
 	"dlock/dsl/compile"
 	"dlock/internal/report/family"
 	"dlock/internal/study"
+	"dlock/internal/thousands"
 )
 
 func (a *app) matrixCommand() *cobra.Command {
@@ -36,6 +37,7 @@ command takes the folder scenarios, or else this folder. --causes prints where t
 			if len(over) == 0 && len(with) == 0 {
 				return fmt.Errorf("dlock matrix needs --over or --with, as in `%s`", firstExample(cmd))
 			}
+			a.warnOfCommas(over)
 			columns, err := columnsOf(over, with)
 			if err != nil {
 				return err
@@ -79,6 +81,9 @@ func columnsOf(axes, single []string) ([][]compile.Override, error) {
 	}
 	for _, text := range single {
 		var column []compile.Override
+		if found := thousands.Find(text); len(found) > 0 {
+			return nil, fmt.Errorf("--with %s: the number %s has a comma, which separates settings; write %s", text, found[0].Text, found[0].Plain())
+		}
 		if text != asIs {
 			for part := range strings.SplitSeq(text, ",") {
 				o, err := override(part)

@@ -10,6 +10,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
+	"dlock/internal/thousands"
 )
 
 // overrides are the flags that go before what a file says.
@@ -69,6 +70,18 @@ func override(s string) (compile.Override, error) {
 		return compile.Override{}, fmt.Errorf("%q is not NAME=VALUE", s)
 	}
 	return compile.Override{Name: name, Value: value}, nil
+}
+
+// warnOfCommas warns about values of --over that are read as a list and look like one number.
+func (a *app) warnOfCommas(axes []string) {
+	for _, axis := range axes {
+		for _, n := range thousands.Find(axis) {
+			if n.Verdict == thousands.Doubtful {
+				fmt.Fprintf(a.err, "warning: --over %s: the comma makes %s a list; write %s for one number, or %q for a list\n",
+					printable(axis), n.Text, n.Plain(), n.Spaced())
+			}
+		}
+	}
 }
 
 // knownNames finds overrides that the script has no place for.

@@ -75,6 +75,7 @@ For a claim that fails it prints the command that runs the first such cell. why,
 			if jobs < 0 {
 				return errors.New("--jobs must be 0 or more")
 			}
+			a.warnOfCommas(over)
 			var axes []compile.AxisSpec
 			for _, text := range over {
 				axis, err := study.ParseAxis(text)
