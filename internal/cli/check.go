@@ -13,6 +13,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/internal/disk"
+	"dlock/internal/lineend"
 	"dlock/internal/report"
 	"dlock/internal/report/ci"
 	"dlock/internal/study"
@@ -216,6 +217,7 @@ func (a *app) fmtCommand() *cobra.Command {
 				if !a.diagnose(s, ds) {
 					continue
 				}
+				out = lineend.Like(text, out)
 				same := bytes.Equal(text, out)
 				formed = append(formed, disk.File{Path: in.name, Text: out})
 				if !same {
@@ -229,6 +231,11 @@ func (a *app) fmtCommand() *cobra.Command {
 					a.printf("%s", printable(string(diff.Diff(s.name+".orig", text, s.name, out))))
 				case list || check:
 					a.printf("%s\n", shown(in.name))
+					if check { // standard output stays a plain list of files
+						line, reason := layoutDifference(string(text), string(out))
+						a.flush()
+						fmt.Fprintf(a.err, "%s:%d: %s\n", shown(in.name), line, printable(reason))
+					}
 				}
 			}
 			if check && changed > 0 {
@@ -245,4 +252,28 @@ func (a *app) fmtCommand() *cobra.Command {
 	cmd.Flags().BoolVarP(&diffs, "diff", "d", false, "print what would change")
 	cmd.Flags().BoolVar(&check, "check", false, "list the files whose layout is not standard; exit code 1 if there is one")
 	return cmd
+}
+
+// layoutDifference returns the first line at which a text differs from its formatted form, and how.
+func layoutDifference(text, formatted string) (line int, reason string) {
+	have := strings.SplitAfter(strings.TrimPrefix(text, lineend.BOM), "\n")
+	want := strings.SplitAfter(strings.TrimPrefix(formatted, lineend.BOM), "\n")
+	i := 0
+	for i < len(have)-1 && i < len(want)-1 && have[i] == want[i] {
+		i++
+	}
+	got, standard := strings.TrimRight(have[i], "\r\n"), strings.TrimRight(want[i], "\r\n")
+	switch {
+	case strings.TrimSpace(got) == "" && (standard != "" || want[i] == ""):
+		reason = "an extra blank line"
+	case got == standard && got == have[i]:
+		reason = "no line break at the end of the file"
+	case got == standard:
+		reason = "the file mixes LF and CRLF line ends"
+	case strings.TrimRight(got, " \t") == standard:
+		reason = "white space at the end of the line"
+	default:
+		reason = "the standard layout is `" + standard + "`"
+	}
+	return i + 1, reason
 }
