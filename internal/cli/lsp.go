@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"runtime/debug"
 
 	"github.com/spf13/cobra"
@@ -18,7 +19,12 @@ set up an editor.`,
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			info, _ := debug.ReadBuildInfo()
-			return lsp.Serve(cmd.Context(), a.in, a.out, version(info))
+			err := lsp.Serve(cmd.Context(), a.in, a.out, version(info))
+			if errors.Is(err, lsp.ErrNoShutdown) {
+				a.end(refuted)
+				return nil
+			}
+			return err
 		},
 	}
 	cmd.Flags().Bool("stdio", true, "talk on standard input and output, which it always does; many editors ask for it")

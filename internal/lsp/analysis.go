@@ -2,8 +2,10 @@ package lsp
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"dlock/dsl"
@@ -23,6 +25,8 @@ type analysis struct {
 	faults dsl.Diagnostics
 	study  *study.Study // nil with errors
 
+	occurrences func() []dsl.Occurrence
+
 	played   bool
 	outcomes map[int][]outcome // by line, counted from 1
 }
@@ -38,7 +42,7 @@ type outcome struct {
 }
 
 func analyse(t *text) *analysis {
-	a := &analysis{text: t}
+	a := &analysis{text: t, occurrences: sync.OnceValue(func() []dsl.Occurrence { return dsl.Occurrences([]byte(t.whole)) })}
 	a.script, a.faults = compile.Parse("", []byte(t.whole))
 	if a.script == nil || a.faults.HasErrors() {
 		return a
@@ -70,7 +74,8 @@ func (a *analysis) play(ctx context.Context) map[int][]outcome {
 	defer stop()
 	f, err := a.study.Do(ctx, study.Options{Runs: names})
 	if err != nil {
-		return a.outcomes // an editor can do without
+		a.played = !errors.Is(ctx.Err(), context.Canceled) // the next request tries again
+		return a.outcomes                                  // an editor can do without
 	}
 	for _, it := range f.Items {
 		if it.Run == nil {

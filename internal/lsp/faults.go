@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"dlock/dsl"
+	"dlock/internal/lineend"
 )
 
 func (a *analysis) diagnostics() []diagnostic {
@@ -47,6 +48,7 @@ func actions(_ context.Context, a *analysis, p *place) (any, error) {
 
 func format(_ context.Context, a *analysis, _ *place) (any, error) {
 	laidOut, ds := dsl.Format([]byte(a.whole), "")
+	laidOut = lineend.Like([]byte(a.whole), laidOut)
 	if ds.HasErrors() || string(laidOut) == a.whole {
 		return []textEdit{}, nil
 	}

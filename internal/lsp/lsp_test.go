@@ -16,8 +16,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"dlock/internal/effort"
 )
 
 var update = flag.Bool("update", false, "write the recorded session anew")
@@ -34,6 +32,13 @@ type client struct {
 
 func start(t testing.TB) *client {
 	t.Helper()
+	c := connect(t)
+	c.ask("initialize", object{"capabilities": object{}, "initializationOptions": object{"commands": true}}) //nolint:misspell // the protocol spells it so
+	return c
+}
+
+func connect(t testing.TB) *client {
+	t.Helper()
 	fromClient, toServer := io.Pipe()
 	fromServer, toClient := io.Pipe()
 	c := &client{t: t, in: toServer, out: bufio.NewReader(fromServer), log: &bytes.Buffer{}, done: make(chan error, 1)}
@@ -43,7 +48,6 @@ func start(t testing.TB) *client {
 		c.done <- Serve(ctx, fromClient, toClient, "test")
 		toClient.Close() //nolint:errcheck // a pipe
 	}()
-	c.ask("initialize", object{"capabilities": object{}, "initializationOptions": object{"commands": true}}) //nolint:misspell // the protocol spells it so
 	return c
 }
 
@@ -209,10 +213,10 @@ func TestSession(t *testing.T) {
 
 // Only an editor that has the commands of the code lenses is offered them, and no option is an error.
 func TestCodeLensesNeedCommands(t *testing.T) {
-	c := start(t)
 	for options, want := range map[string]bool{
 		`{"commands": true}`: true, `{"commands": false}`: false, `{}`: false, `null`: false, `"x"`: false, `{"commands": 1}`: false,
 	} {
+		c := connect(t)
 		answer := c.ask("initialize", object{"initializationOptions": json.RawMessage(options)}) //nolint:misspell // the protocol spells it so
 		if got := c.get(c.get(answer, "capabilities"), "codeLensProvider") != nil; got != want {
 			t.Errorf("%s: code lenses %v, want %v", options, got, want)
@@ -286,31 +290,27 @@ func FuzzServer(f *testing.F) {
 	})
 }
 
-// keystroke gives what the server does after a key in a file of 1,000 lines.
-func keystroke() func() {
+// keystroke gives what the server does after a key in a file of so many lines.
+func keystroke(lines int) func() {
 	var text strings.Builder
-	for i := range 200 { // of five lines each
+	for i := range lines / 5 {
 		fmt.Fprintf(&text, "at %d C%d acquire ttl 10 retry every 1 {\n  +1  read\n  +2  append \"x\"\n  +3  release\n}\n", 5*i, i%7)
 	}
 	return func() { analyse(newText("a", 1, text.String())).diagnostics() }
 }
 
-// Other tests share the machine, so it is enough that one key of many has had it for itself.
-func TestAKeyIsAnsweredAtOnce(t *testing.T) {
-	effort.Slow(t, "it measures a time")
-	const budget = 50 * time.Millisecond
-	answer := keystroke()
-	for range 200 {
-		began := time.Now()
-		if answer(); time.Since(began) < budget {
-			return
+// Allocations stand for work here, since they do not depend on the machine. BenchmarkKeystroke has the time.
+func TestWorkOfAKeystrokeIsLinear(t *testing.T) {
+	const perLine = 150
+	for _, lines := range []int{100, 1000} {
+		if n := int(testing.AllocsPerRun(1, keystroke(lines))); n > perLine*lines {
+			t.Errorf("%d lines cost %d allocations", lines, n)
 		}
 	}
-	t.Errorf("no key was answered within %v", budget)
 }
 
 func BenchmarkKeystroke(b *testing.B) {
-	answer := keystroke()
+	answer := keystroke(1000)
 	b.ReportAllocs()
 	for b.Loop() {
 		answer()

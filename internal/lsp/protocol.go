@@ -23,6 +23,9 @@ type place struct {
 	Position     position   `json:"position"`
 	Range        span       `json:"range"`
 	NewName      string     `json:"newName"`
+	Context      *struct {
+		IncludeDeclaration bool `json:"includeDeclaration"`
+	} `json:"context"`
 }
 
 type openParams struct {
@@ -125,6 +128,9 @@ type command struct {
 
 // Numbers of the protocol.
 const (
+	codeNotInitialised = -32002
+	codeCancelled      = -32800
+
 	severityError   = 1
 	severityWarning = 2
 

@@ -3,123 +3,174 @@
 package lsp
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"sync"
 
 	"github.com/sourcegraph/jsonrpc2"
 )
 
-// Serve talks to one editor until it says exit or ends the stream. The error says what went wrong with the stream.
+// ErrNoShutdown means that the editor sent exit without shutdown, for which the protocol prescribes exit code 1.
+var ErrNoShutdown = errors.New("exit without shutdown")
+
+// Serve talks to one editor until it says exit or ends the stream. The error is ErrNoShutdown, or what went wrong with the stream.
 func Serve(ctx context.Context, in io.Reader, out io.Writer, version string) error {
-	s := &server{version: version, files: map[string]*analysis{}, gone: make(chan struct{})}
-	conn := jsonrpc2.NewConn(ctx, jsonrpc2.NewBufferedStream(stream{in, out}, jsonrpc2.VSCodeObjectCodec{}), s)
-	select {
-	case <-conn.DisconnectNotify():
-	case <-s.gone:
-	case <-ctx.Done():
-	}
-	if err := conn.Close(); err != nil && !errors.Is(err, jsonrpc2.ErrClosed) {
-		return err
-	}
-	return ctx.Err()
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	box := &inbox{queue: make(chan job, readAhead)}
+	go box.fill(ctx, in)
+	return newServer(out, version).run(ctx, box)
 }
 
-type stream struct {
-	io.Reader
-	io.Writer
-}
-
-// Close leaves the streams open: they are the process's.
-func (stream) Close() error { return nil }
-
-// server has the files that an editor has open. The connection hands over one message after the other.
+// server has the files that an editor has open. It handles one message after the other.
 type server struct {
+	out     io.Writer
 	version string
 	files   map[string]*analysis
-	gone    chan struct{}
+	changed map[string]*text // the newest versions that are not analysed yet
+
+	initialised, shutDown, exited bool
+}
+
+func newServer(out io.Writer, version string) *server {
+	return &server{out: out, version: version, files: map[string]*analysis{}, changed: map[string]*text{}}
+}
+
+func (s *server) run(ctx context.Context, box *inbox) error {
+	for !s.exited {
+		if len(box.queue) == 0 { // otherwise a newer version may be waiting
+			if err := s.analyseChanged(); err != nil {
+				return err
+			}
+		}
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case next, ok := <-box.queue:
+			if !ok {
+				return box.err
+			}
+			if err := next(s.handle); err != nil {
+				return err
+			}
+		}
+	}
+	if !s.shutDown {
+		return ErrNoShutdown
+	}
+	return nil
 }
 
 // errNoFile is the answer about a file that is not open.
 var errNoFile = &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidParams, Message: "this file is not open"}
 
-// Handle answers one message.
-func (s *server) Handle(ctx context.Context, conn *jsonrpc2.Conn, r *jsonrpc2.Request) {
-	result, err := s.answer(ctx, conn, r)
-	if r.Notif {
-		return // there is nobody to tell
-	}
+const methodInit = "initialize" //nolint:misspell // the protocol spells it so
+
+// handle answers one message. It returns an error only if the response cannot be written.
+func (s *server) handle(ctx context.Context, r *message) error {
+	result, err := s.answer(ctx, r)
 	var known *jsonrpc2.Error
 	switch {
-	case errors.As(err, &known):
-		_ = conn.ReplyWithError(ctx, r.ID, known) // a stream that ended ends the server
-	case err != nil:
-		_ = conn.ReplyWithError(ctx, r.ID, &jsonrpc2.Error{Code: jsonrpc2.CodeInternalError, Message: err.Error()})
-	default:
-		_ = conn.Reply(ctx, r.ID, result)
+	case r.ID == nil:
+		return nil // a notification has no response
+	case err == nil:
+		return send(s.out, object{"id": r.ID, "result": result})
+	case errors.Is(err, context.Canceled):
+		known = &jsonrpc2.Error{Code: codeCancelled, Message: "the request was cancelled"}
+	case !errors.As(err, &known):
+		known = &jsonrpc2.Error{Code: jsonrpc2.CodeInternalError, Message: err.Error()}
 	}
+	return send(s.out, object{"id": r.ID, "error": known})
+}
+
+// admit returns an error for a message that the state of the session does not allow.
+func (s *server) admit(r *message) error {
+	switch {
+	case r.invalid != nil:
+		return r.invalid
+	case r.Method == "exit":
+	case s.shutDown:
+		return &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidRequest, Message: "the server is shut down"}
+	case s.initialised && r.Method == methodInit:
+		return &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidRequest, Message: methodInit + " may be sent only once"}
+	case !s.initialised && r.Method != methodInit:
+		return &jsonrpc2.Error{Code: codeNotInitialised, Message: "the first request must be " + methodInit}
+	}
+	return nil
 }
 
 // answer gives the result of a request. A fault of dlock's own ends the request and not the server.
-func (s *server) answer(ctx context.Context, conn *jsonrpc2.Conn, r *jsonrpc2.Request) (result any, err error) {
+func (s *server) answer(ctx context.Context, r *message) (result any, err error) {
 	defer func() {
 		if fault := recover(); fault != nil {
 			result, err = nil, fmt.Errorf("a fault of dlock's own: %v", fault)
 		}
 	}()
+	if err := cmp.Or(s.admit(r), ctx.Err()); err != nil {
+		return nil, err
+	}
 	switch r.Method {
-	case "initialize": //nolint:misspell // the protocol spells it so
+	case methodInit:
+		s.initialised = true
 		return object{"capabilities": capabilities(knowsCommands(r)), "serverInfo": object{"name": "dlock", "version": s.version}}, nil
 	case "shutdown":
-		return nil, nil
+		s.shutDown = true
+		return nil, s.analyseChanged()
 	case "exit":
-		close(s.gone)
-		return nil, nil
+		s.exited = true
+		return nil, s.analyseChanged()
 	case "textDocument/didOpen":
 		var p openParams
 		if err := read(r, &p); err != nil {
 			return nil, err
 		}
-		return nil, s.take(ctx, conn, newText(p.TextDocument.URI, p.TextDocument.Version, p.TextDocument.Text))
+		s.changed[p.TextDocument.URI] = newText(p.TextDocument.URI, p.TextDocument.Version, p.TextDocument.Text)
+		return nil, nil
 	case "textDocument/didChange":
 		var p changeParams
 		if err := read(r, &p); err != nil || len(p.ContentChanges) == 0 {
 			return nil, err
 		}
 		last := p.ContentChanges[len(p.ContentChanges)-1].Text
-		return nil, s.take(ctx, conn, newText(p.TextDocument.URI, p.TextDocument.Version, last))
+		s.changed[p.TextDocument.URI] = newText(p.TextDocument.URI, p.TextDocument.Version, last)
+		return nil, nil
 	case "textDocument/didClose":
 		var p place
 		if err := read(r, &p); err != nil {
 			return nil, err
 		}
 		delete(s.files, p.TextDocument.URI)
-		return nil, conn.Notify(ctx, "textDocument/publishDiagnostics", published{URI: p.TextDocument.URI, Diagnostics: []diagnostic{}})
+		delete(s.changed, p.TextDocument.URI)
+		return nil, s.publish(published{URI: p.TextDocument.URI, Diagnostics: []diagnostic{}})
 	}
 	ask, known := questions()[r.Method]
 	if !known {
-		if r.Notif {
-			return nil, nil
-		}
 		return nil, &jsonrpc2.Error{Code: jsonrpc2.CodeMethodNotFound, Message: r.Method + " is not supported"}
 	}
 	var p place
 	if err := read(r, &p); err != nil {
 		return nil, err
 	}
+	if err := s.analyseChanged(); err != nil {
+		return nil, err
+	}
 	a := s.files[p.TextDocument.URI]
 	if a == nil {
 		return nil, errNoFile
 	}
-	return ask(ctx, a, &p)
+	result, err = ask(ctx, a, &p)
+	return result, cmp.Or(ctx.Err(), err)
 }
 
 // knowsCommands tells whether an editor has the commands behind the code lenses. Its options are its own: what is no option of dlock's
 // is no error.
-func knowsCommands(r *jsonrpc2.Request) bool {
+func knowsCommands(r *message) bool {
 	var p struct {
 		InitializationOptions json.RawMessage `json:"initializationOptions"`
 	}
@@ -129,7 +180,7 @@ func knowsCommands(r *jsonrpc2.Request) bool {
 	return read(r, &p) == nil && json.Unmarshal(p.InitializationOptions, &options) == nil && options.Commands
 }
 
-func read(r *jsonrpc2.Request, into any) error {
+func read(r *message, into any) error {
 	if r.Params == nil {
 		return &jsonrpc2.Error{Code: jsonrpc2.CodeInvalidParams, Message: r.Method + " needs params"}
 	}
@@ -139,11 +190,32 @@ func read(r *jsonrpc2.Request, into any) error {
 	return nil
 }
 
-// take looks at a new version of a file and tells its faults.
-func (s *server) take(ctx context.Context, conn *jsonrpc2.Conn, t *text) error {
-	a := analyse(t)
-	s.files[t.uri] = a
-	return conn.Notify(ctx, "textDocument/publishDiagnostics", published{t.uri, t.version, a.diagnostics()})
+// analyseChanged analyses the newest version of each changed file and publishes its diagnostics.
+func (s *server) analyseChanged() error {
+	for _, uri := range slices.Sorted(maps.Keys(s.changed)) {
+		t := s.changed[uri]
+		delete(s.changed, uri)
+		if err := s.publish(published{uri, t.version, s.diagnose(t)}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// diagnose replaces the analysis of a file. A panic becomes a diagnostic, so that the server survives it.
+func (s *server) diagnose(t *text) (found []diagnostic) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			delete(s.files, t.uri)
+			found = []diagnostic{{Severity: severityError, Source: "dlock", Message: fmt.Sprint("internal error: ", cause)}}
+		}
+	}()
+	s.files[t.uri] = analyse(t)
+	return s.files[t.uri].diagnostics()
+}
+
+func (s *server) publish(p published) error {
+	return send(s.out, object{"method": "textDocument/publishDiagnostics", "params": p})
 }
 
 // questions are the requests about an open file.

@@ -8,6 +8,7 @@ import (
 	"unicode/utf16"
 
 	"dlock/dsl"
+	"dlock/internal/lineend"
 )
 
 // text is a file as an editor has it, in lines without their ends.
@@ -37,6 +38,9 @@ func (t *text) line(n int) string {
 // at gives the protocol's position of one of the language's.
 func (t *text) at(p dsl.Pos) position {
 	line := t.line(p.Line - 1)
+	if p.Line == 1 && strings.HasPrefix(line, lineend.BOM) {
+		p.Col++ // the language does not count it, the protocol does
+	}
 	units := 0
 	for i, r := range []rune(line) {
 		if i >= p.Col-1 {
@@ -142,17 +146,4 @@ func (t *text) wordAt(p position) (word, bool) {
 func (t *text) wordSpan(w word) span {
 	line := t.line(w.line)
 	return span{position{w.line, units(line[:w.from])}, position{w.line, units(line[:w.to])}}
-}
-
-// occurrences lists where a name stands, in the order of the text.
-func (t *text) occurrences(name string) []word {
-	var out []word
-	for n := range t.lines {
-		for _, w := range t.words(n) {
-			if w.text == name {
-				out = append(out, w)
-			}
-		}
-	}
-	return out
 }

@@ -106,7 +106,8 @@ func hovered(ctx context.Context, a *analysis, p *place) (any, error) {
 		return nil, nil
 	}
 	var parts []string
-	if topic, is := dsl.TopicOf(w.text); is && !slices.Contains(a.names(), w.text) {
+	_, isName := a.nameAt(p.Position)
+	if topic, is := dsl.TopicOf(w.text); is && !isName {
 		parts = append(parts, "**"+topic.Title+"**\n\n"+strings.TrimSpace(topic.Text))
 	}
 	for _, o := range a.play(ctx)[w.line+1] {
