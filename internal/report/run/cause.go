@@ -77,7 +77,7 @@ func (t *Teller) because(f *audit.Finding) string {
 			return ", applied at " + words.Tick(when)
 		}
 	case audit.Starvation, audit.Deadlock:
-		return t.lastRefusal(f)
+		return t.lastRefusal(f) + t.takenSince(f)
 	case audit.Orphan:
 		return t.neverHeard(f)
 	}

@@ -209,3 +209,17 @@ func (t *Teller) neverRead(w *engine.WriteOp) string {
 	}
 	return "never read"
 }
+
+// takenSince names who took the lock after the last poll of a deadlocked client, since the last refusal names an earlier holder.
+func (t *Teller) takenSince(f *audit.Finding) string {
+	tr := facts.At(t.Record.Trials, f.Index)
+	if f.Law != audit.Deadlock || tr == nil {
+		return ""
+	}
+	for _, g := range slices.Backward(t.Record.Grants) {
+		if !g.Again && tr.Ended.Before(g.Cast) {
+			return "; after that, " + t.Client(g.Client) + " takes the lock at " + words.Tick(g.Cast.Tick)
+		}
+	}
+	return ""
+}

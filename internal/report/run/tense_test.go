@@ -19,6 +19,8 @@ func TestSentencesAgreeWithWhatHappensLater(t *testing.T) {
 		{crashed + "lock-delay 5", "after the lock-delay that began at 10", "free again at"},
 		{crashed + "judge caller; at 0 B clock -5", "still judged to be taken after its lease ended at 10", "free again"},
 		{"at 0 A connect ttl 9 keepalive every 3; at 1 A acquire; at 2 A release arrives never", "as long as the keepalives go on", "free again at"},
+		{"horizon 10; at 0 A acquire ttl none; at 1 B acquire ttl 5 retry every 5; at 7 A release; at 8 C acquire ttl none",
+			"after that, C takes the lock at 8", "Starvation:"},
 		{"servers 2; at 0 A acquire ttl 10; at 1 A crash; at 3 s1 revoke", "free again at 10", "free again at 3"},
 		{"servers 1; at 0 A acquire ttl 10; at 2 s1 crash; at 3 A release; at 4 s1 restart", "did not free the lock, which was free again at 10", "never free"},
 		{`at 0 B acquire ttl 10; at 4 W acquire ttl 10 retry every 1; at 6 W write "w"`, "not yet granted the lock", "never granted"},
