@@ -44,8 +44,11 @@ func (a *Auditor) keptForEver(lease int32) (engine.Tick, bool) {
 
 // findRenewals fills a.renewals for the record of one lock, and tells whether any lease would be renewed for ever.
 func (a *Auditor) findRenewals(rec *engine.Record) bool {
-	a.findRenewers(rec)
 	a.renewals = a.renewals[:0]
+	if !a.mayKeep(rec.Program) {
+		return false
+	}
+	a.findRenewers(rec)
 	horizon := rec.Program.Settings.Horizon
 	for i := range rec.Leases {
 		l := &rec.Leases[i]
@@ -65,6 +68,16 @@ func (a *Auditor) findRenewals(rec *engine.Record) bool {
 		}
 	}
 	return len(a.renewals) > 0
+}
+
+// mayKeep spares most runs the pass over their events: only keepalives, or the watchdog of a client that waits, keep a lease for ever.
+func (a *Auditor) mayKeep(p *engine.Program) bool {
+	for i := range p.Steps {
+		if s := &p.Steps[i]; s.Watchdog > 0 && (s.Verb == engine.Connect || a.waitsForEver[s.Client]) {
+			return true
+		}
+	}
+	return false
 }
 
 // findRenewers lists the watchdogs and keepalives that nothing but the horizon stopped.
