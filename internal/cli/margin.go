@@ -21,7 +21,7 @@ func (a *app) marginCommand() *cobra.Command {
 		Use:   "margin FILE",
 		Short: "Show by how many ticks each verdict of a run was decided",
 		Long: fmt.Sprintf(`For each verdict of a run the command finds the smallest change of one number that flips it. The verdicts are the laws of safety, the other laws that are broken, the final value and each write. One number moves at a time,
-by up to %d ticks either way. A let is one number, however often it is used. The exit code is 3 if a limit was reached first.`, margin.MaxShift),
+either way. Every shift of up to %d ticks is tried. In a file with larger times, longer shifts are sampled and each flip is narrowed to the tick. A let is one number, however often it is used. The exit code is 3 if a limit was reached first.`, margin.MaxShift),
 		Example: `  dlock margin scenarios/pause.dlk
   dlock margin scenarios/pause.dlk --run fenced --format json`,
 		Args:              oneFile,
@@ -57,7 +57,7 @@ func (a *app) margin(ctx context.Context, s *source, over []compile.Override, ru
 	if err := cmp.Or(onlyRun(s, over, run), refuseOpen(s, over, run)); err != nil {
 		return err
 	}
-	bar := a.progress("shifts")
+	bar := a.progress(workUnits)
 	defer bar.stop()
 	f, ds := margin.Of(ctx, s.name, s.text, margin.Options{Run: run, Over: over, Progress: a.searching(bar)})
 	bar.stop()
@@ -76,13 +76,25 @@ func (a *app) margin(ctx context.Context, s *source, over []compile.Override, ru
 		case !r.Short():
 		case r.Limit != engine.NoLimit:
 			a.fail(failf(inconclusive, "%s: the run reached a limit, so its verdicts are not known", where(s.name, r.Name)))
-		case ctx.Err() != nil:
-			return failf(inconclusive, "%s: interrupted; shifts of more than %d ticks were not tried", where(s.name, r.Name), r.Reach)
 		default:
-			a.fail(failf(inconclusive, "%s: a limit was reached; shifts of more than %d ticks were not tried", where(s.name, r.Name), r.Reach))
+			a.fail(failf(inconclusive, "%s: %s; not every shift was tried", where(s.name, r.Name), stopReason(ctx)))
 		}
 	}
+	if f.Skipped > 0 {
+		return failf(inconclusive, "%s: %s; %d of %d runs were not examined", shown(s.name), stopReason(ctx), f.Skipped, f.Skipped+len(f.Runs))
+	}
 	return nil
+}
+
+// workUnits labels the progress of a search whose length is not known beforehand.
+const workUnits = "units of work at most"
+
+// stopReason says why a search ended early.
+func stopReason(ctx context.Context) string {
+	if ctx.Err() != nil {
+		return "interrupted"
+	}
+	return "a limit was reached"
 }
 
 // onlyRun checks the overrides, and the name of a run, of a command that knows runs alone.

@@ -18,33 +18,32 @@ func (s *scan) findKnobs(prog *engine.Program) {
 	}
 	ticks, counts := map[string]bool{}, map[string]bool{} // lets that times are made of, and numbers of servers and rates
 	var all []numbers.Place
-	for _, b := range s.bodies() {
+	for _, b := range numbers.Bodies(s.script) {
 		for _, p := range numbers.Of(b.Steps) {
-			if p.Kind == numbers.Rate || p.Kind == numbers.RatePer {
+			if !p.Kind.IsTime() {
 				s.reach(*p.Expr, counts)
 			} else {
 				all = append(all, p)
 			}
 		}
-		for _, set := range b.Settings {
-			switch {
-			case set.Value.Expr == nil:
-			case dsl.RuleOfSetting(set.Name).UpTo > 0:
-				s.reach(set.Value.Expr, counts)
-			default:
-				s.reach(set.Value.Expr, ticks)
-			}
+	}
+	for _, set := range numbers.Settings(s.script) {
+		if dsl.RuleOfSetting(set.Name).UpTo > 0 {
+			s.reach(set.Value.Expr, counts)
+		} else {
+			s.reach(set.Value.Expr, ticks)
 		}
 	}
 	for i := range all {
 		s.reach(*all[i].Expr, ticks)
 	}
 	for _, v := range s.out.Lets {
-		if l := s.let(v.Name); l != nil && ticks[v.Name] && !counts[v.Name] {
+		if l := s.lets[v.Name]; l != nil && ticks[v.Name] && !counts[v.Name] {
 			s.knobs = append(s.knobs, &Knob{Name: v.Name, Line: l.Span.Start.Line, Value: engine.Tick(v.N)})
 		}
 	}
 	s.settingKnobs()
+	s.lockKnobs(prog)
 	for i := range all {
 		s.placeKnob(all[i], steps, prog)
 	}
@@ -58,7 +57,7 @@ func (s *scan) reach(e dsl.Expr, into map[string]bool) {
 			return
 		}
 		into[r.Name] = true
-		if l := s.let(r.Name); l != nil && !slices.ContainsFunc(s.over, func(o compile.Override) bool { return o.Name == r.Name }) {
+		if l := s.lets[r.Name]; l != nil && !slices.ContainsFunc(s.over, func(o compile.Override) bool { return o.Name == r.Name }) {
 			s.reach(l.Expr, into)
 		}
 	})
@@ -71,7 +70,7 @@ func (s *scan) settingKnobs() {
 			continue
 		}
 		var set *dsl.Setting
-		for _, b := range s.bodies() {
+		for _, b := range numbers.Bodies(s.script) {
 			for _, one := range b.Settings {
 				if one.Name == name {
 					set = one
@@ -87,6 +86,23 @@ func (s *scan) settingKnobs() {
 		for _, v := range s.out.Settings {
 			if v.Name == name && v.Word == "" {
 				s.knobs = append(s.knobs, &Knob{Name: name, Setting: true, Line: set.Span.Start.Line, Value: engine.Tick(v.N)})
+			}
+		}
+	}
+}
+
+// lockKnobs adds the times that a named lock sets for itself.
+func (s *scan) lockKnobs(prog *engine.Program) {
+	for i, lock := range s.script.Locks {
+		for _, set := range lock.Settings {
+			if _, bare := set.Value.Expr.(*dsl.Ref); bare || set.Value.Expr == nil || dsl.RuleOfSetting(set.Name).UpTo > 0 {
+				continue
+			}
+			for _, v := range compile.SettingsOf(prog.SettingsOf(int32(i))) {
+				if v.Name == set.Name {
+					s.knobs = append(s.knobs, &Knob{Name: v.Name, Setting: true, Lock: lock.Name, Line: set.Span.Start.Line,
+						Value: engine.Tick(v.N), exprs: []*dsl.Expr{&set.Value.Expr}})
+				}
 			}
 		}
 	}
@@ -141,13 +157,18 @@ func (s *scan) addKnob(p numbers.Place, value engine.Tick) {
 	if p.Kind == numbers.From || p.Step.When.Kind == dsl.Every && p.Kind == numbers.Offset {
 		exprs = append(exprs, &p.Step.When.To)
 	}
-	if s.script.Rows() > 0 {
-		for _, k := range s.knobs {
-			if k.Name == "" && k.Place.Kind == p.Kind && k.Value == value && k.at.Line == at.Line && k.at.Col == at.Col {
-				k.exprs, k.Also = append(k.exprs, exprs...), append(k.Also, p.Step)
-				return
-			}
-		}
+	key := origin{p.Kind, value, at.Line, at.Col}
+	if k := s.byOrigin[key]; k != nil {
+		k.exprs, k.Also = append(k.exprs, exprs...), append(k.Also, p.Step)
+		return
 	}
-	s.knobs = append(s.knobs, &Knob{Place: p, Line: at.Line, Value: value, exprs: exprs, at: at})
+	s.byOrigin[key] = &Knob{Place: p, Line: at.Line, Value: value, exprs: exprs}
+	s.knobs = append(s.knobs, s.byOrigin[key])
+}
+
+// origin identifies a number of the source text, which several expanded steps may share.
+type origin struct {
+	kind      numbers.Kind
+	value     engine.Tick
+	line, col int
 }

@@ -12,21 +12,20 @@ import (
 	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/numbers"
+	"dlock/internal/rerun"
 )
 
 const (
-	// MaxShift is how far each number is moved, in ticks, either way: as long as the default horizon lasts beyond the
-	// schedule, and well beyond the leases that people write.
-	MaxShift engine.Tick = 200
+	// MaxShift is the distance up to which every shift of every number is tried. Longer shifts are sampled.
+	MaxShift = numbers.Small
 	// MaxWrites is how many writes of a run get a verdict of their own; nobody reads more of them.
 	MaxWrites = 50
-	// MaxWork bounds what the moved runs of one run may do together: about ten seconds. A file of fifty lines stays below.
-	MaxWork = 6_000_000
-	// workOfRun is what a run costs besides its events and votes: its numbers are computed anew. For a long file that
-	// takes as long as its lets and lines are many.
-	workOfRun = 50
-	// workOfLine is what each of those costs.
-	workOfLine = 1
+	// MaxWork bounds the reruns of one run, in the units of rerun.Cost: about ten seconds.
+	MaxWork = 120_000_000
+	// maxFileWork is the work after which no further run of a file is begun.
+	maxFileWork = 20 * MaxWork
+	// workOfRun and workOfLine are the cost of compiling a shifted schedule: once, and for each let and step.
+	workOfRun, workOfLine = 300, 10
 )
 
 // Subject says what a verdict is about.
@@ -101,12 +100,12 @@ type Flip struct {
 type Knob struct {
 	Name    string        // the let or the setting; "" for a number that stands in a line
 	Setting bool          // Name is a setting's
+	Lock    string        // the lock whose own setting it is; "" for any other number
 	Place   numbers.Place // where Name is ""
 	Also    []*dsl.Step   // other steps that have the same number, by steps that several use
 	Line    int           // of the number; for a let, of the let
 	Value   engine.Tick   // what it is
-	exprs   []*dsl.Expr   // what is moved: none for a name
-	at      dsl.Pos       // where Name is ""
+	exprs   []*dsl.Expr   // what is moved: none for a name that is overridden
 }
 
 // Run is the margins of one run.
@@ -119,26 +118,36 @@ type Run struct {
 	// equals, the laws come before the final value and that before the writes, in the order of time.
 	Verdicts []Verdict
 	Unlisted int // writes beyond MaxWrites
-	Knobs    int // numbers that were moved
-	// Reach is how far every number was moved: MaxShift, or less where MaxWork was reached or it was interrupted.
+	Knobs    int // numbers that can be moved
+	Moved    int // those that were; fewer only if the search stopped early
+	// Reach is the distance up to which every shift of every number was tried: MaxShift, unless the search stopped early.
 	Reach engine.Tick
-	Limit engine.LimitKind // the run itself stopped early; then it has no verdicts
+	// Range is the distance up to which shifts are sampled. It follows the times of the run, and is at least MaxShift.
+	Range     engine.Tick
+	Undecided int              // shifts whose run reached a limit of the engine
+	Limit     engine.LimitKind // the run itself stopped early; then it has no verdicts
 }
 
 // Short tells whether the search ended before MaxShift, or could not begin.
 func (r *Run) Short() bool { return r.Limit != engine.NoLimit || r.Reach < MaxShift }
 
+// Exhaustive reports whether the result of every shift up to Range is known.
+func (r *Run) Exhaustive() bool { return r.Reach == r.Range && r.Undecided == 0 }
+
 // File is the margins of a file's runs.
 type File struct {
-	Script *dsl.Script
-	Runs   []*Run // in file order; one without a name for a file without runs
+	Script  *dsl.Script
+	Runs    []*Run // in file order; one without a name for a file without runs
+	Skipped int    // later runs that were not begun, after an interrupt or at the work limit
 }
 
 // Options says which margins are wanted.
 type Options struct {
 	Run      string                  // the run; "" for all of them
 	Over     []compile.Override      // what goes before the file's lets and settings
-	Progress func(done, total int64) // if set, is called now and then with the numbers of a run moved so far, each once for every distance
+	Progress func(done, total int64) // if set, is called now and then with the work done on a run, and its limit
+
+	maxWork int64 // 0 is MaxWork
 }
 
 // Of finds the margins of the named run of a file, or with the name "" of all of its runs; an explore block counts as one
@@ -151,58 +160,51 @@ func Of(ctx context.Context, name string, text []byte, o Options) (*File, dsl.Di
 		return nil, ds
 	}
 	f := &File{Script: script}
+	var work int64
 	for _, b := range numbers.Blocks(script, o.Run) {
+		if len(f.Runs) > 0 && (ctx.Err() != nil || work > maxFileWork) {
+			f.Skipped++
+			continue
+		}
 		s := newScan(script, b, o)
 		r, ds := s.run(ctx)
 		if r == nil {
 			return nil, ds
 		}
 		f.Runs = append(f.Runs, r)
+		work += s.work
 	}
 	return f, nil
 }
 
 // scan moves the numbers of one run.
 type scan struct {
-	script *dsl.Script // with this run alone, and without claims, which would only stand in the way
-	over   []compile.Override
-	out    *Run
-	knobs  []*Knob
-	work   int64
-	lines  int64 // lets and steps, which are computed anew for every shift
+	script   *dsl.Script // with this run alone, and without claims, which would only stand in the way
+	over     []compile.Override
+	out      *Run
+	knobs    []*Knob
+	byOrigin map[origin]*Knob
+	lets     map[string]*dsl.Let // those of the block hide those of the top level
+	runner   rerun.Runner
+	work     int64
+	maxWork  int64
+	lines    int64 // lets and steps, which are computed anew for every shift
 
 	progress func(done, total int64)
 }
 
 func newScan(script *dsl.Script, b *dsl.Block, o Options) *scan {
-	s := &scan{out: &Run{}, progress: o.Progress}
+	s := &scan{out: &Run{}, progress: o.Progress, maxWork: cmp.Or(o.maxWork, MaxWork), byOrigin: map[origin]*Knob{}, lets: map[string]*dsl.Let{}}
 	s.script, s.over = numbers.Alone(script, b, o.Over)
 	if b != nil {
 		s.out.Name, s.out.Line = b.Name, b.Span.Start.Line
 	}
-	return s
-}
-
-// bodies lists the top level and the block.
-func (s *scan) bodies() []*dsl.Body {
-	all := []*dsl.Body{&s.script.Body}
-	for _, b := range s.script.Blocks {
-		all = append(all, &b.Body)
-	}
-	return all
-}
-
-// let finds the let that counts, nil if there is none of that name.
-func (s *scan) let(name string) *dsl.Let {
-	var found *dsl.Let
-	for _, b := range s.bodies() {
-		for _, l := range b.Lets {
-			if l.Name == name {
-				found = l
-			}
+	for _, body := range numbers.Bodies(s.script) {
+		for _, l := range body.Lets {
+			s.lets[l.Name] = l
 		}
 	}
-	return found
+	return s
 }
 
 func (s *scan) run(ctx context.Context) (*Run, dsl.Diagnostics) {
@@ -216,18 +218,15 @@ func (s *scan) run(ctx context.Context) (*Run, dsl.Diagnostics) {
 		return nil, ds
 	}
 	s.out.Lets, s.out.Settings = b.Lets(), b.Settings()
-	base := newWorld(prog)
+	base := s.play(prog)
 	if s.out.Limit = base.rec.Limit; s.out.Limit != engine.NoLimit {
 		return s.out, nil
 	}
-	s.lines = int64(len(prog.Steps))
-	for _, b := range s.bodies() {
-		s.lines += int64(len(b.Lets))
-	}
+	s.lines = int64(len(prog.Steps) + len(s.lets))
 	s.findKnobs(prog)
 	s.out.Knobs = len(s.knobs)
 	s.verdicts(base)
-	s.search(ctx)
+	s.search(ctx, base)
 	for i := range s.out.Verdicts {
 		slices.SortStableFunc(s.out.Verdicts[i].Flips, func(a, b Flip) int {
 			return cmp.Or(cmp.Compare(abs(a.Shift), abs(b.Shift)), cmp.Compare(a.Knob.Line, b.Knob.Line))
@@ -243,36 +242,23 @@ func (s *scan) run(ctx context.Context) (*Run, dsl.Diagnostics) {
 	return s.out, nil
 }
 
-// search moves every number by one tick, then every number by two: so a limit cuts all of them off at the same distance.
-func (s *scan) search(ctx context.Context) {
-	for shift := engine.Tick(1); shift <= MaxShift; shift++ {
-		for i, k := range s.knobs {
-			if s.progress != nil {
-				s.progress((int64(shift)-1)*int64(len(s.knobs))+int64(i), int64(MaxShift)*int64(len(s.knobs)))
-			}
-			for _, by := range [...]engine.Tick{-shift, shift} {
-				if s.work > MaxWork || ctx.Err() != nil {
-					return
-				}
-				if w := s.moved(k, by); w != nil {
-					s.compare(k, by, w)
-				}
-			}
-		}
-		s.out.Reach = shift
-	}
+// play runs a program and counts the work. The result is valid until the next call.
+func (s *scan) play(prog *engine.Program) *world {
+	w := newWorld(s.runner.Run(prog))
+	s.work += rerun.Cost(w.rec, w.aud) + int64(len(w.final))
+	return w
 }
 
 // moved runs the schedule with one number moved; nil if it cannot be moved there.
 func (s *scan) moved(k *Knob, by engine.Tick) *world {
 	over := s.over
-	s.work += workOfRun + workOfLine*s.lines
-	if k.Name != "" {
+	if len(k.exprs) == 0 {
 		over = slices.DeleteFunc(slices.Clone(over), func(o compile.Override) bool { return o.Name == k.Name })
 		over = append(over, compile.Override{Name: k.Name, Value: decimal(k.Value + by)})
 	} else if k.Value+by < 0 && k.Place.Kind != numbers.Jump {
 		return nil
 	}
+	s.work += workOfRun + workOfLine*s.lines
 	for _, e := range k.exprs {
 		at := (*e).Span()
 		old := *e
@@ -287,25 +273,7 @@ func (s *scan) moved(k *Knob, by engine.Tick) *world {
 	if prog == nil {
 		return nil
 	}
-	w := newWorld(prog)
-	s.work += int64(len(w.rec.Events) + len(w.rec.Votes))
-	if w.rec.Limit != engine.NoLimit {
-		return nil // what it comes to is not known
-	}
-	return w
-}
-
-// compare notes the verdicts that a moved number flips, unless it did so with a smaller shift.
-func (s *scan) compare(k *Knob, by engine.Tick, w *world) {
-	for i := range s.out.Verdicts {
-		v := &s.out.Verdicts[i]
-		if slices.ContainsFunc(v.Flips, func(f Flip) bool { return f.Knob == k }) {
-			continue
-		}
-		if then := w.state(v); v.flipped(&then) {
-			v.Flips = append(v.Flips, Flip{Knob: k, To: k.Value + by, Shift: by, Then: then})
-		}
-	}
+	return s.play(prog)
 }
 
 func (v *Verdict) flipped(then *State) bool {

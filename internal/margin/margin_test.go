@@ -116,7 +116,7 @@ func check(t *testing.T, text string, r *Run) {
 			if j > 0 && abs(f.Shift) < abs(v.Flips[j-1].Shift) {
 				t.Fatalf("the flips are not in order: %+v", v.Flips)
 			}
-			if f.To != f.Knob.Value+f.Shift || f.Shift == 0 || abs(f.Shift) > r.Reach {
+			if f.To != f.Knob.Value+f.Shift || f.Shift == 0 || abs(f.Shift) > r.Range {
 				t.Fatalf("no shift: %+v", f)
 			}
 			then := moved(t, text, f.Knob, f.To)
@@ -132,7 +132,7 @@ func check(t *testing.T, text string, r *Run) {
 			if v.Subject != OfLaw || j > 0 {
 				continue
 			}
-			for by := engine.Tick(1); by < abs(f.Shift); by++ {
+			for by := engine.Tick(1); by < min(abs(f.Shift), r.Reach+1); by++ {
 				for _, k := range []engine.Tick{f.Knob.Value - by, f.Knob.Value + by} {
 					if then := moved(t, text, f.Knob, k); then != nil && side(then, v) != was {
 						t.Fatalf("a smaller shift does it too: line %d to %d, not %d\n%s", f.Knob.Line, k, f.To, text)
@@ -208,7 +208,7 @@ at arrival B acquire ttl lease retry every 1 {
 }
 `
 
-// The margins of the pause, worked out by hand: B writes two ticks before A. With a stall of 12 both write at 14, and A's
+// The margins of the pause, derived from the rules: B writes two ticks before A. With a stall of 12 both write at 14, and A's
 // line comes first; with an arrival of 14 both write at 16.
 func TestPause(t *testing.T) {
 	f, ds := Of(context.Background(), "t.dlk", []byte(pause), Options{})
@@ -355,7 +355,7 @@ func TestLongFilesCountAsWork(t *testing.T) {
 	defer cancel()
 	var last, calls int64
 	f, ds := Of(ctx, "long.dlk", []byte(text.String()), Options{Progress: func(done, total int64) {
-		if done < last || total != 3_000*int64(MaxShift) {
+		if done < last || total != MaxWork {
 			t.Fatalf("%d of %d after %d", done, total, last)
 		}
 		last = done

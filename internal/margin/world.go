@@ -28,9 +28,8 @@ type write struct {
 	State
 }
 
-func newWorld(p *engine.Program) *world {
-	w := &world{rec: engine.Run(p), byLine: map[int32][]int{}}
-	w.aud = audit.Judge(w.rec)
+func newWorld(rec *engine.Record, aud *audit.Report) *world {
+	w := &world{rec: rec, aud: aud, byLine: map[int32][]int{}, writes: make([]write, 0, len(rec.Writes))}
 	w.final = w.rec.FinalText()
 	for i := range w.rec.Writes {
 		o := &w.rec.Writes[i]

@@ -10,39 +10,6 @@ import (
 	"dlock/engine"
 )
 
-// Kind says what a number is.
-type Kind uint8
-
-// The kinds of numbers. All but those of a rate are in ticks. The word behind each is the one before the number in a line.
-const (
-	Tick       Kind = iota // at T
-	Offset                 // +N, in an outcome block: after the outcome reached the client
-	Interval               // every K
-	From                   // every … from T
-	To                     // every … to T
-	TTL                    // ttl N
-	Retry                  // retry every K
-	RetryUntil             // retry … until T
-	WaitUntil              // wait until T
-	Look                   // wait every K
-	Watchdog               // watchdog every K
-	Keepalive              // keepalive every K
-	Before                 // guard before T
-	PauseFor               // pause for N
-	PauseUntil             // pause until T
-	Jump                   // clock +N
-	Rate                   // clock rate N
-	RatePer                // clock rate …/N
-	Arrives                // arrives T
-	Reply                  // reply T
-)
-
-// String gives the words that stand before the number in a line; an Offset has the word "after".
-func (k Kind) String() string {
-	return [...]string{"at", "after", "every", "from", "to", "ttl", "retry every", "retry until", "wait until", "wait every", "watchdog every", "keepalive every", "guard before",
-		"pause for", "pause until", "clock", "clock rate", "clock rate per", "arrives", "reply"}[k]
-}
-
 // Place is one number of a schedule.
 type Place struct {
 	Kind    Kind
@@ -53,15 +20,7 @@ type Place struct {
 }
 
 // Absolute tells whether the number is a tick of the run.
-func (p *Place) Absolute() bool {
-	switch p.Kind {
-	case Tick, From, To:
-		return true
-	case RetryUntil, WaitUntil, Before, PauseUntil, Arrives, Reply:
-		return !p.Plus
-	}
-	return false
-}
+func (p *Place) Absolute() bool { return fields[p.Kind].measure == instant && !p.Plus }
 
 // Of lists the numbers of steps and of what hangs on them, in the order of the file.
 func Of(steps []*dsl.Step) []Place {
@@ -77,43 +36,14 @@ func Of(steps []*dsl.Step) []Place {
 
 func step(s *dsl.Step) []Place {
 	var all []Place
-	add := func(k Kind, e *dsl.Expr, plus bool) {
-		if *e != nil {
-			all = append(all, Place{Kind: k, Step: s, Expr: e, Plus: plus})
+	for k := range numKinds {
+		if fields[k].slot == nil {
+			continue
+		}
+		if at := fields[k].slot(s); at.filled() {
+			all = append(all, Place{Kind: k, Step: s, Expr: at.expr, Plus: at.plus})
 		}
 	}
-	switch s.When.Kind {
-	case dsl.At:
-		add(Tick, &s.When.At, false)
-	case dsl.After:
-		add(Offset, &s.When.At, true)
-	case dsl.Every:
-		add(Interval, &s.When.K, false)
-		add(From, &s.When.From, false)
-		add(To, &s.When.To, false)
-	}
-	if s.TTL != nil {
-		add(TTL, &s.TTL.N, false)
-	}
-	if s.Retry != nil {
-		add(Retry, &s.Retry.K, false)
-		add(RetryUntil, &s.Retry.Until.Expr, s.Retry.Until.Plus)
-	}
-	if s.Wait != nil {
-		add(WaitUntil, &s.Wait.Until.Expr, s.Wait.Until.Plus)
-		add(Look, &s.Wait.Look, false)
-	}
-	if s.Verb == dsl.Connect {
-		add(Keepalive, &s.Watchdog, false)
-	} else {
-		add(Watchdog, &s.Watchdog, false)
-	}
-	add(Before, &s.Before.Expr, s.Before.Plus)
-	add(PauseFor, &s.PauseFor, false)
-	add(PauseUntil, &s.Until.Expr, s.Until.Plus)
-	add(Jump, &s.ClockBy, false)
-	add(Rate, &s.ClockRate, false)
-	add(RatePer, &s.ClockPer, false)
 	for i := range s.Messages {
 		m := &s.Messages[i]
 		if m.When.Expr == nil {
@@ -195,35 +125,29 @@ func Refs(e dsl.Expr, f func(*dsl.Ref)) {
 
 // Value gives what the number is in the step and the messages that the line was compiled to.
 func (p *Place) Value(s *engine.Step, messages []engine.Message) engine.Tick {
-	switch p.Kind {
-	case Interval:
-		return s.K
-	case To:
-		return s.Last
-	case TTL:
-		return s.TTL
-	case Retry:
-		return s.Retry
-	case RetryUntil, WaitUntil:
-		return s.RetryUntil
-	case Look:
-		return s.Look
-	case Watchdog, Keepalive:
-		return s.Watchdog
-	case Before:
-		return s.Before
-	case PauseFor:
-		return s.PauseFor
-	case PauseUntil:
-		return s.PauseUntil
-	case Jump:
-		return s.ClockBy
-	case Rate:
-		return engine.Tick(s.ClockRate.Ticks)
-	case RatePer:
-		return engine.Tick(s.ClockRate.Per)
-	case Arrives, Reply:
-		return messages[int(s.Messages.Lo)+p.Message].At
+	if value := fields[p.Kind].value; value != nil {
+		return value(s)
 	}
-	return s.At
+	return messages[int(s.Messages.Lo)+p.Message].At
+}
+
+// Bodies returns the top level of a script and the bodies of its blocks.
+func Bodies(script *dsl.Script) []*dsl.Body {
+	all := []*dsl.Body{&script.Body}
+	for _, b := range script.Blocks {
+		all = append(all, &b.Body)
+	}
+	return all
+}
+
+// Settings returns the settings that have a numeric value: those of the top level, of blocks and of named locks.
+func Settings(script *dsl.Script) []*dsl.Setting {
+	var all []*dsl.Setting
+	for _, b := range Bodies(script) {
+		all = append(all, b.Settings...)
+	}
+	for _, l := range script.Locks {
+		all = append(all, l.Settings...)
+	}
+	return slices.DeleteFunc(all, func(s *dsl.Setting) bool { return s.Value.Expr == nil })
 }

@@ -21,11 +21,7 @@ type Number struct {
 // the file.
 func numbersOf(s *dsl.Script) []Number {
 	var named, others []Number
-	bodies := []*dsl.Body{&s.Body}
-	for _, b := range s.Blocks {
-		bodies = append(bodies, &b.Body)
-	}
-	for _, b := range bodies {
+	for _, b := range numbers.Bodies(s) {
 		for _, l := range b.Lets {
 			named = add(named, l.Name, l.Expr)
 		}

@@ -5,6 +5,7 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
+	"dlock/internal/rerun"
 )
 
 // Remedy is a change of the world that may keep a schedule from doing harm.
@@ -42,12 +43,13 @@ func Remedies(r *Run) []Remedy {
 	if rec.Program.Whole != nil || len(rec.Program.Locks) > 0 {
 		return found // a change that helps at one lock can do harm at another
 	}
+	var runner rerun.Runner
 	for m := range numRemedies {
 		p := *rec.Program
 		if !m.change(&p) {
 			continue
 		}
-		if again := engine.Run(&p); again.Limit == engine.NoLimit && harmless(&audit.Judge(again).Counts) {
+		if again, report := runner.Run(&p); again.Limit == engine.NoLimit && harmless(&report.Counts) {
 			found = append(found, m)
 		}
 	}

@@ -14,18 +14,22 @@ type jsonMargins struct {
 	Scenario string          `json:"scenario"`
 	MaxShift engine.Tick     `json:"maxShift"`
 	Runs     []jsonMarginRun `json:"runs"`
+	Skipped  int             `json:"skipped,omitempty"` // runs that were not begun
 }
 
 type jsonMarginRun struct {
-	Name     string        `json:"name"`
-	Kind     string        `json:"kind"` // "margin"
-	Line     int           `json:"line"`
-	Limit    string        `json:"limit"` // the limit that stopped the run itself, "" for none
-	Lets     page.Object   `json:"lets"`
-	Numbers  int           `json:"numbers"`  // how many were moved
-	Reach    engine.Tick   `json:"reach"`    // how far, either way
-	Unlisted int           `json:"unlisted"` // writes that were not looked at
-	Verdicts []jsonVerdict `json:"verdicts"`
+	Name      string        `json:"name"`
+	Kind      string        `json:"kind"` // "margin"
+	Line      int           `json:"line"`
+	Limit     string        `json:"limit"` // the limit that stopped the run itself, "" for none
+	Lets      page.Object   `json:"lets"`
+	Numbers   int           `json:"numbers"`   // how many can be moved
+	Moved     int           `json:"moved"`     // how many were
+	Reach     engine.Tick   `json:"reach"`     // up to which every shift was tried, either way
+	Range     engine.Tick   `json:"range"`     // up to which shifts were sampled
+	Undecided int           `json:"undecided"` // shifts whose run reached a limit
+	Unlisted  int           `json:"unlisted"`  // writes that were not looked at
+	Verdicts  []jsonVerdict `json:"verdicts"`
 }
 
 type jsonVerdict struct {
@@ -55,6 +59,7 @@ type jsonFlip struct {
 	Name  string      `json:"name"` // a let or a setting; "" for a number that stands in a line
 	Kind  string      `json:"kind"` // "let", "setting", or the words before the number: "at", "after", "ttl", "pause for"
 	Line  int         `json:"line"`
+	Lock  string      `json:"lock,omitempty"` // whose own setting it is
 	Now   engine.Tick `json:"now"`
 	To    engine.Tick `json:"to"`
 	Shift engine.Tick `json:"shift"`
@@ -65,11 +70,11 @@ type jsonFlip struct {
 // JSON writes what Margins writes as indented JSON, with every number that flips a verdict. It returns the first
 // error of w.
 func JSON(w io.Writer, f *margin.File) error {
-	out := jsonMargins{Dlock: words.JsonVersion, File: f.Script.File, Scenario: f.Script.Title, MaxShift: margin.MaxShift, Runs: []jsonMarginRun{}}
+	out := jsonMargins{Dlock: words.JsonVersion, File: f.Script.File, Scenario: f.Script.Title, MaxShift: margin.MaxShift, Runs: []jsonMarginRun{}, Skipped: f.Skipped}
 	for _, r := range f.Runs {
 		run := jsonMarginRun{
 			Name: r.Name, Kind: "margin", Line: r.Line, Limit: words.LimitWord(r.Limit), Lets: words.ValuesJSON(r.Lets), Numbers: r.Knobs,
-			Reach: r.Reach, Unlisted: r.Unlisted, Verdicts: []jsonVerdict{},
+			Moved: r.Moved, Reach: r.Reach, Range: r.Range, Undecided: r.Undecided, Unlisted: r.Unlisted, Verdicts: []jsonVerdict{},
 		}
 		for i := range r.Verdicts {
 			run.Verdicts = append(run.Verdicts, verdictJSON(&r.Verdicts[i]))
@@ -92,7 +97,7 @@ func verdictJSON(v *margin.Verdict) jsonVerdict {
 	for i := range v.Flips {
 		f := &v.Flips[i]
 		out.Flips = append(out.Flips, jsonFlip{
-			Name: f.Knob.Name, Kind: knobKind(f.Knob), Line: f.Knob.Line, Now: f.Knob.Value, To: f.To, Shift: f.Shift,
+			Name: f.Knob.Name, Kind: knobKind(f.Knob), Line: f.Knob.Line, Lock: f.Knob.Lock, Now: f.Knob.Value, To: f.To, Shift: f.Shift,
 			Then: stateJSON(v.Subject, &f.Then), Says: marginSays(v, f),
 		})
 	}

@@ -28,6 +28,9 @@ func Print(w io.Writer, f *margin.File, on page.Terminal) error {
 	for _, r := range f.Runs {
 		marginRun(p, r)
 	}
+	if f.Skipped > 0 {
+		p.Para(page.Dim.Say(words.Count(f.Skipped, "more run") + " not examined"))
+	}
 	return p.Print(w, on)
 }
 
@@ -55,13 +58,38 @@ func marginRun(p *page.Page, r *margin.Run) {
 	if r.Unlisted > 0 {
 		p.Para(page.Dim.Say(words.Count(r.Unlisted, "more write") + " not examined"))
 	}
-	p.Para(page.Dim.Say(words.Count(r.Knobs, "number") + " moved, one at a time, by up to " + words.Count(r.Reach, "tick") + " either way."))
+	p.Para(page.Dim.Say(coverage(r)))
+	if r.Undecided > 0 {
+		p.Para(page.Dim.Say("Not known: " + words.Count(r.Undecided, "shift") + " with which the run reaches a limit."))
+	}
+}
+
+// coverage says which shifts were tried.
+func coverage(r *margin.Run) string {
+	moved := words.Count(r.Knobs, "number") + " moved, one at a time, by up to " + words.Count(r.Range, "tick") + " either way."
+	every := " Every shift of up to " + words.Count(r.Reach, "tick") + " was tried."
+	switch {
+	case r.Moved == 0 && r.Short():
+		return "The search stopped before any number was moved."
+	case r.Short():
+		if r.Reach == 0 {
+			every = ""
+		}
+		return "The search stopped early, so closer flips may exist: " + words.Number(r.Moved) + " of " + moved + every
+	case r.Range > r.Reach:
+		return moved + every + " Longer shifts were sampled and each flip narrowed to the tick; a flip between two samples can be missed."
+	}
+	return moved
 }
 
 func marginRows(t *page.Table, r *margin.Run, v *margin.Verdict) {
 	label := page.Say(marginLabel(v))
 	if len(v.Flips) == 0 {
-		t.Row(label, page.Dim.Say(marginStill(v)+" if any one number moves by up to "+words.Count(r.Reach, "tick")))
+		scope := " with every shift that was tried"
+		if r.Exhaustive() {
+			scope = " if any one number moves by up to " + words.Count(r.Reach, "tick")
+		}
+		t.Row(label, page.Dim.Say(marginStill(v)+scope))
 		return
 	}
 	state := page.Say(marginNow(v))
@@ -275,7 +303,7 @@ func mended(l audit.Law, f *margin.Finding, n int64) string {
 func knob(f *margin.Flip) string {
 	k := f.Knob
 	if k.Name != "" {
-		return k.Name + " " + words.Number(f.To) + " (now " + words.Number(k.Value) + ")"
+		return k.Name + " " + words.Number(f.To) + words.Prefixed(" for ", k.Lock) + " (now " + words.Number(k.Value) + ")"
 	}
 	sign := func(t engine.Tick) string {
 		if (k.Place.Plus || k.Place.Kind == numbers.Jump) && t >= 0 {
