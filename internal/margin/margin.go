@@ -11,6 +11,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
+	"dlock/internal/horizon"
 	"dlock/internal/numbers"
 	"dlock/internal/rerun"
 )
@@ -21,7 +22,7 @@ const (
 	// MaxWrites is how many writes of a run get a verdict of their own; nobody reads more of them.
 	MaxWrites = 50
 	// MaxWork bounds the reruns of one run, in the units of rerun.Cost: about ten seconds.
-	MaxWork = 120_000_000
+	MaxWork = 60_000_000
 	// maxFileWork is the work after which no further run of a file is begun.
 	maxFileWork = 20 * MaxWork
 	// workOfRun and workOfLine are the cost of compiling a shifted schedule: once, and for each let and step.
@@ -126,6 +127,8 @@ type Run struct {
 	Range     engine.Tick
 	Undecided int              // shifts whose run reached a limit of the engine
 	Limit     engine.LimitKind // the run itself stopped early; then it has no verdicts
+	// Cutoff is set if the horizon decided a result of the run itself.
+	Cutoff *horizon.Cutoff
 }
 
 // Short tells whether the search ended before MaxShift, or could not begin.
@@ -213,16 +216,22 @@ func (s *scan) run(ctx context.Context) (*Run, dsl.Diagnostics) {
 		return nil, ds
 	}
 	b := u.Plans[0].Binder()
-	prog, ds := b.Bind(nil)
+	prog, ds := b.BindShort(nil)
 	if prog == nil {
 		return nil, ds
 	}
+	covered := b.ExtendHorizon()
 	s.out.Lets, s.out.Settings = b.Lets(), b.Settings()
 	base := s.play(prog)
 	if s.out.Limit = base.rec.Limit; s.out.Limit != engine.NoLimit {
 		return s.out, nil
 	}
 	s.lines = int64(len(prog.Steps) + len(s.lets))
+	if b.SetsHorizon() {
+		s.out.Cutoff = horizon.Check(base.rec, base.aud, 0)
+	} else if !covered {
+		s.out.Cutoff = &horizon.Cutoff{At: prog.Settings.Horizon}
+	}
 	s.findKnobs(prog)
 	s.out.Knobs = len(s.knobs)
 	s.verdicts(base)
@@ -269,11 +278,28 @@ func (s *scan) moved(k *Knob, by engine.Tick) *world {
 	if u == nil {
 		return nil
 	}
-	prog, _ := u.Plans[0].Binder().Bind(nil)
+	b := u.Plans[0].Binder()
+	prog, _ := b.BindShort(nil)
 	if prog == nil {
 		return nil
 	}
-	return s.play(prog)
+	if c := s.out.Cutoff; c != nil && !b.SetsHorizon() { // no horizon covers this story, so all shifts are cut at the same tick
+		return s.play(horizon.With(prog, c.At))
+	}
+	w, short := s.play(prog), prog.Settings.Horizon
+	if w.undecided || b.SetsHorizon() || !horizon.Reached(w.rec) {
+		return w
+	}
+	if !b.ExtendHorizon() {
+		s.work += rerun.MaxCost
+		w.undecided = true
+		return w
+	}
+	if prog.Settings.Horizon != short {
+		w = s.play(prog)
+	}
+	s.work += rerun.HorizonCost(w.rec, w.aud)
+	return w
 }
 
 func (v *Verdict) flipped(then *State) bool {

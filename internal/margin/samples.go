@@ -56,7 +56,7 @@ func (s *scan) moving(k *Knob, marks []engine.Tick) []engine.Tick {
 	var moving []engine.Tick
 	for _, by := range [...]engine.Tick{1, -1} {
 		w := s.moved(k, by)
-		if w == nil || w.rec.Limit != engine.NoLimit {
+		if w == nil || w.undecided {
 			continue
 		}
 		after := landmarks(w.rec)

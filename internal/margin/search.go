@@ -126,7 +126,7 @@ func (s *scan) try(ctx context.Context, r *ray, distance engine.Tick) bool {
 	if w == nil {
 		return true
 	}
-	if w.rec.Limit != engine.NoLimit {
+	if w.undecided {
 		s.out.Undecided++
 		return true
 	}

@@ -48,7 +48,7 @@ func TestExactBoundaries(t *testing.T) {
 		{"untidy times", "at 0 A acquire ttl 30000\nat 45001 A write \"A\"\n", audit.UnlockedWrite, "1 ttl +15002"},
 		{"a window of three ticks", "at 20011 A acquire ttl 3\nat 45001 A write \"A\"\n", audit.UnlockedWrite, "2 at -24988"},
 		{"a let", "let lease = 86400000\nat 7 A acquire ttl lease\nat 1234567 A write \"A\"\n", audit.UnlockedWrite, "1 lease -85165440"},
-		{"give up", "servers 1\nat 0 A acquire ttl 100 give up +29 reply +30 {\n+90 write \"A\"\n}\n", audit.UnlockedWrite, "2 give up +1"},
+		{"give up", "servers 1\nat 0 A acquire ttl 100 give up +29 reply +30 {\n+90 write \"A\"\n}\n", audit.UnlockedWrite, "2 give up +2"},
 		{"a lock's own setting", "lock a { lock-delay 5 }\nat 0 A acquire a ttl 10\nat 12 B acquire a ttl 9\nat 13 B write \"B\" to a\n",
 			audit.UnlockedWrite, "1 lock-delay -3"},
 	} {

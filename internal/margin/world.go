@@ -16,6 +16,8 @@ type world struct {
 	writes []write         // in the order of time
 	byLine map[int32][]int // into writes
 	final  string
+
+	undecided bool // its story does not end within the limits of the engine
 }
 
 // write is a write that its client came to, sent or not.
@@ -30,6 +32,7 @@ type write struct {
 
 func newWorld(rec *engine.Record, aud *audit.Report) *world {
 	w := &world{rec: rec, aud: aud, byLine: map[int32][]int{}, writes: make([]write, 0, len(rec.Writes))}
+	w.undecided = rec.Limit != engine.NoLimit
 	w.final = w.rec.FinalText()
 	for i := range w.rec.Writes {
 		o := &w.rec.Writes[i]

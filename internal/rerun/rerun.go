@@ -5,6 +5,8 @@ package rerun
 import (
 	"dlock/audit"
 	"dlock/engine"
+	"dlock/internal/horizon"
+	"dlock/internal/numbers"
 )
 
 // Runner runs and audits one program after another in the same memory. The zero value is ready; one Runner serves one goroutine.
@@ -29,4 +31,17 @@ func Cost(rec *engine.Record, rep *audit.Report) int64 {
 	entries := len(p.Steps) + len(rec.Events) + len(rec.Votes) + len(rec.Leases) + len(rec.Promises) + len(rep.Findings)
 	servers := int64(p.Settings.Servers)
 	return int64(entries) + servers*int64(len(rec.Asks)) + servers*int64(len(p.Clients)*p.ResourceCount())/cellsPerEntry
+}
+
+// MaxCost is about the cost of a run that reaches a limit of the engine.
+const MaxCost = engine.MaxRequests + engine.MaxWork
+
+// HorizonCost estimates the work of finding the default horizon of a run. That takes a simulation, which goes on for two leases after the
+// story has ended and so can be much longer than the run.
+func HorizonCost(rec *engine.Record, rep *audit.Report) int64 {
+	if !horizon.Reached(rec) {
+		return 0
+	}
+	lengths := min(2*int64(numbers.Extent(rec))/int64(rec.Program.Settings.Horizon+1), MaxCost)
+	return min(Cost(rec, rep)*lengths, MaxCost)
 }

@@ -30,6 +30,7 @@ type jsonMarginRun struct {
 	Undecided int           `json:"undecided"` // shifts whose run reached a limit
 	Unlisted  int           `json:"unlisted"`  // writes that were not looked at
 	Verdicts  []jsonVerdict `json:"verdicts"`
+	CutAt     *engine.Tick  `json:"cutAt,omitempty"` // the horizon, if it decided a result
 }
 
 type jsonVerdict struct {
@@ -75,6 +76,9 @@ func JSON(w io.Writer, f *margin.File) error {
 		run := jsonMarginRun{
 			Name: r.Name, Kind: "margin", Line: r.Line, Limit: words.LimitWord(r.Limit), Lets: words.ValuesJSON(r.Lets), Numbers: r.Knobs,
 			Moved: r.Moved, Reach: r.Reach, Range: r.Range, Undecided: r.Undecided, Unlisted: r.Unlisted, Verdicts: []jsonVerdict{},
+		}
+		if r.Cutoff != nil {
+			run.CutAt = &r.Cutoff.At
 		}
 		for i := range r.Verdicts {
 			run.Verdicts = append(run.Verdicts, verdictJSON(&r.Verdicts[i]))

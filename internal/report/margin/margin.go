@@ -48,6 +48,9 @@ func marginRun(p *page.Page, r *margin.Run) {
 		p.Para(page.Bad.Say("no result"), page.Say(": the run reached a limit ("+words.LimitWord(r.Limit)+")"))
 		return
 	}
+	if r.Cutoff != nil {
+		p.Para(page.Say("`horizon " + words.Tick(r.Cutoff.At) + "` cuts this run short; the margins are those of the cut run."))
+	}
 	if len(r.Verdicts) > 0 {
 		t := p.Table("", "")
 		t.Most = words.MaxShownName
