@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime/debug"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -12,6 +13,7 @@ import (
 	"dlock/dsl"
 	"dlock/engine"
 	whypage "dlock/internal/report/why"
+	"dlock/internal/rerun"
 	"dlock/internal/study"
 	"dlock/internal/why"
 )
@@ -26,7 +28,7 @@ func (a *app) whyCommand() *cobra.Command {
 		Long: `The events that led to the broken laws stand in one list, with their ticks and source lines. Then the schedule runs again, each
 time with one setting or one step changed, and the table shows which laws that undoes. --full also lists the changes that do not
 help, and marks which event leads to which law. If a law is broken several times, the list is about the first time, or about the
-tick that --at names.`,
+tick that --at names. The exit code is 3 if a limit or an interrupt left changes untried.`,
 		Example: `  dlock why scenarios/pause.dlk
   dlock why scenarios/pause.dlk --run unfenced --law stale-write`,
 		Args: func(cmd *cobra.Command, args []string) error {
@@ -59,6 +61,7 @@ tick that --at names.`,
 			if err != nil || file == nil {
 				return err
 			}
+			defer collectEagerly(file)()
 			runs, err := a.explain(cmd.Context(), file, laws, engine.Tick(at))
 			if err != nil {
 				return err
@@ -84,9 +87,25 @@ tick that --at names.`,
 	return cmd
 }
 
+// collectEagerly makes the garbage collector run more often if a file has a large run, until restore is called. Each rerun leaves a
+// record of the same size behind. Records hold no pointers, so collecting them costs little.
+func collectEagerly(file *study.File) (restore func()) {
+	const large, percent = 200_000, 10 // a record of tens of megabytes; growth of the heap between collections
+	for _, it := range file.Items {
+		if it.Run != nil && rerun.Cost(it.Run.Record, it.Run.Audit) > large {
+			usual := debug.SetGCPercent(percent)
+			return func() { debug.SetGCPercent(usual) }
+		}
+	}
+	return func() {}
+}
+
 // explain answers for the runs of a file; its sweeps are not about single runs.
 func (a *app) explain(ctx context.Context, file *study.File, laws []audit.Law, at engine.Tick) ([]whypage.Explained, error) {
 	var runs []whypage.Explained
+	bar := a.progress(workUnits)
+	defer bar.stop()
+	search := why.Search{Only: laws, At: at, Progress: a.searching(bar)}
 	for _, it := range file.Items {
 		if it.Run == nil {
 			continue
@@ -98,11 +117,21 @@ func (a *app) explain(ctx context.Context, file *study.File, laws []audit.Law, a
 		if it.Run.Failed() {
 			a.end(refuted)
 		}
-		answers, err := why.Explain(ctx, it.Run, laws, at)
-		if err != nil {
+		e := whypage.Explained{Run: it.Run, Only: laws, At: at}
+		search.Observe = e.Observe
+		var err error
+		e.Result, err = search.Explain(ctx, it.Run)
+		bar.stop()
+		switch {
+		case err != nil && len(runs) == 0:
 			return nil, err
+		case err != nil:
+			a.fail(err)
+			return runs, nil
+		case e.Short:
+			a.fail(failf(inconclusive, "%s: %s; not every change was tried", where(file.Script.File, it.Run.Name), stopReason(ctx)))
 		}
-		runs = append(runs, whypage.Explained{Run: it.Run, Answers: answers, Only: laws, At: at})
+		runs = append(runs, e)
 	}
 	if len(runs) == 0 {
 		return nil, errors.New("the file has no run; dlock why explains a run, or one cell of a sweep: name the sweep with --run and choose the cell with --set")

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"dlock/engine"
+	"dlock/internal/numbers"
 )
 
 // The kinds of changes that take a word away from an acquire, the one that lets a waiter look how it stands, and the one that gives its
@@ -12,29 +13,31 @@ const (
 	NoQuorum ChangeKind = "quorum of its own"
 	NoSteal  ChangeKind = "steal"
 	NoGiveUp ChangeKind = "give up"
-	Looks    ChangeKind = "wait every 1"
-	Ends     ChangeKind = "ttl 10"
+	Looks    ChangeKind = "wait every"
+	Ends     ChangeKind = "ttl"
 )
 
-// triedTTL is the ttl that a lease without an end gets in a rerun, in ticks.
+// triedTTL is the ttl that a lease without an end gets in a rerun, as a multiple of numbers.Unit.
 const triedTTL = 10
 
 // spareWords are the words that an acquire can do without, and that it can have: whose line can change, and how.
 var spareWords = []struct {
-	kind ChangeKind
-	has  func(*engine.Step) bool
-	drop func(*engine.Step)
+	kind  ChangeKind
+	units engine.Tick // the number that the change writes, as a multiple of numbers.Unit
+	has   func(*engine.Step) bool
+	drop  func(*engine.Step, engine.Tick)
 }{
-	{NoQuorum, func(s *engine.Step) bool { return s.Quorum != 0 }, func(s *engine.Step) { s.Quorum = 0 }},
-	{NoSteal, func(s *engine.Step) bool { return s.Steal }, func(s *engine.Step) { s.Steal = false }},
-	{NoGiveUp, func(s *engine.Step) bool { return s.GiveUp > 0 }, func(s *engine.Step) { s.GiveUp = 0 }},
-	{Ends, func(s *engine.Step) bool { return s.TTL == engine.Forever && !s.InSession }, func(s *engine.Step) { s.TTL = min(s.TTL, triedTTL) }},
-	{Looks, func(s *engine.Step) bool { return s.Wait && s.Look == 0 }, func(s *engine.Step) { s.Look = 1 }},
+	{NoQuorum, 0, func(s *engine.Step) bool { return s.Quorum != 0 }, func(s *engine.Step, _ engine.Tick) { s.Quorum = 0 }},
+	{NoSteal, 0, func(s *engine.Step) bool { return s.Steal }, func(s *engine.Step, _ engine.Tick) { s.Steal = false }},
+	{NoGiveUp, 0, func(s *engine.Step) bool { return s.GiveUp > 0 }, func(s *engine.Step, _ engine.Tick) { s.GiveUp = 0 }},
+	{Ends, triedTTL, func(s *engine.Step) bool { return s.TTL == engine.Forever && !s.InSession },
+		func(s *engine.Step, n engine.Tick) { s.TTL = min(s.TTL, n) }},
+	{Looks, 1, func(s *engine.Step) bool { return s.Wait && s.Look == 0 }, func(s *engine.Step, n engine.Tick) { s.Look = n }},
 }
 
 // acquires adds such a change of an acquire of the chain, and of all acquires if several can have it.
 func acquires(rec *engine.Record, chain []Link, out []Change) []Change {
-	p := rec.Program
+	p, unit := rec.Program, numbers.Unit(rec.Program)
 	for _, w := range spareWords {
 		lines := map[int32]bool{}
 		for i := range p.Steps {
@@ -48,10 +51,10 @@ func acquires(rec *engine.Record, chain []Link, out []Change) []Change {
 				continue
 			}
 			tried = append(tried, l.Line)
-			out = append(out, Change{Kind: w.kind, Lock: engine.None, Settings: p.Settings, Line: l.Line, step: rec.Events[l.Index].Step})
+			out = append(out, Change{Kind: w.kind, Ticks: w.units * unit, Lock: engine.None, Settings: p.Settings, Line: l.Line, step: rec.Events[l.Index].Step})
 		}
 		if len(lines) > max(len(tried), 1) || len(tried) > 1 {
-			out = append(out, Change{Kind: w.kind, Lock: engine.None, Settings: p.Settings, step: engine.None})
+			out = append(out, Change{Kind: w.kind, Ticks: w.units * unit, Lock: engine.None, Settings: p.Settings, step: engine.None})
 		}
 	}
 	return out
@@ -62,7 +65,7 @@ func (c *Change) without(steps []engine.Step) {
 	for _, w := range spareWords {
 		for i := range steps {
 			if s := &steps[i]; w.kind == c.Kind && s.Verb == engine.Acquire && (c.Line == 0 || s.Line == c.Line) {
-				w.drop(s)
+				w.drop(s, c.Ticks)
 			}
 		}
 	}

@@ -30,6 +30,8 @@ type Change struct {
 	Line     int32           // guards and conditions: the write's line
 	Guard    engine.Guard
 	Before   engine.Tick // guard before: the tick at which the promise to its client ended
+	Ticks    engine.Tick // Ends, Looks: the ttl or the period
+	Sampled  bool        // lock-delay: not every shorter one was tried
 	step     int32
 }
 
@@ -260,40 +262,4 @@ func deadline(run *study.Run, client int32, holdEnd engine.Tick) (end engine.Tic
 		end, known = max(end, p.End.Tick), true
 	}
 	return end, known
-}
-
-// longestDelay bounds the lock-delays that are tried one after the other, and mostEvents the runs for which that is done.
-const (
-	longestDelay = 64
-	mostEvents   = 10_000
-)
-
-// closeLonger finds the smallest lock-delay with which the law is kept, for one lock or for all, or, if there is none, shows the longest
-// one tried.
-func closeLonger(run *study.Run, f *audit.Finding, lock int32) (Rerun, bool) {
-	if len(run.Record.Events) > mostEvents {
-		return Rerun{}, false
-	}
-	p := run.Record.Program
-	c := Change{Kind: "lock-delay", Lock: lock, Settings: *p.SettingsOf(max(lock, 0))}
-	if lock == engine.None && len(p.Locks) > 1 {
-		c.Settings = p.Settings
-		for i := range p.Locks {
-			c.Settings.LockDelay = max(c.Settings.LockDelay, p.Locks[i].Settings.LockDelay)
-		}
-	}
-	var last Rerun
-	found := false
-	for d := c.Settings.LockDelay + 1; d <= longestDelay; d++ {
-		c.Settings.LockDelay = d
-		r, ok := rerun(run, f, c)
-		if !ok {
-			return last, found
-		}
-		last, found = r, true
-		if r.Helps() {
-			break
-		}
-	}
-	return last, found
 }

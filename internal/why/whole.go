@@ -79,7 +79,7 @@ func (w *Whole) try(answers []Answer, r *Rerun) {
 	c := Tried{Rerun: r, Idle: r.Same()}
 	for i := range answers {
 		law := answers[i].Law
-		if n := r.Run.Audit.Counts[law]; n == 0 {
+		if n := r.Counts[law]; n == 0 {
 			c.Undoes = append(c.Undoes, law)
 		} else {
 			c.Leaves = append(c.Leaves, law)

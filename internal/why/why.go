@@ -7,6 +7,7 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
+	"dlock/internal/rerun"
 	"dlock/internal/study"
 )
 
@@ -42,15 +43,16 @@ type Link struct {
 
 // Rerun is the same schedule with one change.
 type Rerun struct {
-	Change Change
-	Count  int64  // how often the law is broken now
-	Final  string // as engine.Record.FinalText gives it
+	Change  Change
+	Count   int64                // how often the law is broken now
+	Counts  [audit.NumLaws]int64 // how often each law is
+	Effects int64                // that are carried out
+	Final   string               // as engine.Record.FinalText gives it
 	// Gone and New list the other laws that are no longer broken, and those that are broken only now.
 	Gone, New []audit.Law
 	// Shown is the first event that came out differently, in A the original run and in B the rerun, preferring the event that
 	// completed the finding; both are engine.None if nothing differs.
 	Shown study.EventPair
-	Run   *study.Run
 }
 
 // Helps tells whether the law is kept in the rerun.
@@ -77,12 +79,58 @@ func (a *Answer) Breach() int {
 // Anywhen asks for the first breach of each law.
 const Anywhen engine.Tick = -1
 
-// Explain answers for every law that a run breaks, or for one of them. Of several breaches it takes the first one, or the first at a tick.
-// A run that stopped at a limit of the engine is not explained, since what it lacks is not known. The only error is the context's.
-func Explain(ctx context.Context, run *study.Run, only []audit.Law, at engine.Tick) ([]Answer, error) {
+// MaxWork bounds the reruns of one Search, in the units of rerun.Cost.
+const MaxWork = 50_000_000
+
+// Search explains the runs of one file within a shared work limit.
+type Search struct {
+	Only []audit.Law // the laws to explain; none: all
+	At   engine.Tick // the tick of the breaches to explain, or Anywhen
+	// Progress, if set, is called before each rerun with the work done and its limit.
+	Progress func(done, total int64)
+	// Observe, if set, is called with the run of each change and what it means for each answer. The search does not keep that run.
+	Observe func(again *study.Run, reruns []Rerun)
+
+	work int64
+}
+
+// Result is the explanation of one run.
+type Result struct {
+	Answers   []Answer
+	Short     bool // the work limit or an interrupt left changes untried; the chains are complete
+	Undecided int  // changes whose run reached a limit of the engine
+}
+
+// Explain answers for the laws that a run breaks. A run that stopped at a limit of the engine is not explained, since what it lacks is not
+// known. The only error is that of a context that ended before the chains were known.
+func (s *Search) Explain(ctx context.Context, run *study.Run) (Result, error) {
 	if run.Inconclusive() {
-		return nil, nil
+		return Result{}, nil
 	}
+	answers, err := rerun.Await(ctx, func() []Answer { return chains(run, s.Only, s.At) })
+	if err != nil {
+		return Result{}, err
+	}
+	t := trials{Search: s, run: run, out: &Result{Answers: answers},
+		reruns: map[Change][]Rerun{}, counts: map[Change]*[audit.NumLaws]int64{}}
+	for i := range answers {
+		a := &answers[i]
+		for _, c := range changes(run, &a.Finding, a.Chain) {
+			if !a.enough(&c) {
+				t.add(ctx, i, c)
+			}
+		}
+	}
+	for i := range answers { // last, since each delay takes many reruns
+		for _, lock := range append(locksOf(run, &answers[i].Finding), engine.None) {
+			t.lengthenDelay(ctx, i, lock)
+		}
+	}
+	return *t.out, nil
+}
+
+// chains returns an answer without reruns for each broken law. Of several breaches it takes the first one, or the first at a tick.
+func chains(run *study.Run, only []audit.Law, at engine.Tick) []Answer {
 	var out []Answer
 	var first *audit.Finding // of its law
 	for i := range run.Audit.Findings {
@@ -94,25 +142,9 @@ func Explain(ctx context.Context, run *study.Run, only []audit.Law, at engine.Ti
 			continue
 		}
 		a := Answer{Law: f.Law, Count: run.Audit.Counts[f.Law], Finding: *f, First: f == first, Next: next(run, f), Chain: follow(run, f)}
-		for _, c := range changes(run, f, a.Chain) {
-			if err := ctx.Err(); err != nil {
-				return nil, err
-			}
-			if a.enough(&c) {
-				continue
-			}
-			if r, ok := rerun(run, f, c); ok {
-				a.Reruns = append(a.Reruns, r)
-			}
-		}
-		for _, lock := range append(locksOf(run, f), engine.None) {
-			if r, ok := closeLonger(run, f, lock); ok {
-				a.Reruns = append(a.Reruns, r)
-			}
-		}
 		out = append(out, a)
 	}
-	return out, nil
+	return out
 }
 
 // next gives the tick of the next breach of the same law that comes later, Forever if there is none.
@@ -145,66 +177,4 @@ func wanted(only []audit.Law, l audit.Law) bool {
 		}
 	}
 	return len(only) == 0
-}
-
-// rerun runs the schedule with a change. A run that reaches a limit shows nothing.
-func rerun(run *study.Run, f *audit.Finding, c Change) (Rerun, bool) {
-	rec := engine.Run(c.apply(run.Record.Program))
-	if rec.Limit != engine.NoLimit {
-		return Rerun{}, false
-	}
-	again := &study.Run{Name: run.Name, Line: run.Line, Record: rec, Audit: audit.Judge(rec)}
-	r := Rerun{Change: c, Count: again.Audit.Counts[f.Law], Final: rec.FinalText(), Run: again}
-	for l := range audit.NumLaws {
-		before, after := run.Audit.Counts[l] > 0, again.Audit.Counts[l] > 0
-		switch {
-		case l == f.Law:
-		case before && !after:
-			r.Gone = append(r.Gone, l)
-		case after && !before:
-			r.New = append(r.New, l)
-		}
-	}
-	r.Shown = shown(run, again, f)
-	return r, true
-}
-
-// shown picks the difference that says most: what became of the step that completed the finding, or else the first one.
-func shown(a, b *study.Run, f *audit.Finding) study.EventPair {
-	d := study.Diff(a, b)
-	if len(d.Events) == 0 {
-		return study.EventPair{A: engine.None, B: engine.None}
-	}
-	for _, p := range d.Events {
-		if p.A == engine.None || p.B == engine.None {
-			continue
-		}
-		x, y := &a.Record.Events[p.A], &b.Record.Events[p.B]
-		if x.Line == f.Line && x.At.Tick == f.T && x.Outcome != y.Outcome {
-			return p
-		}
-	}
-	for _, p := range d.Events {
-		if p.A == engine.None || p.B == engine.None || a.Record.Events[p.A].Outcome != b.Record.Events[p.B].Outcome {
-			return moved(a.Record, b.Record, p)
-		}
-	}
-	return d.Events[0]
-}
-
-// moved completes a pair of which only the original run has an event: the same request may have come to its end at another
-// tick.
-func moved(a, b *engine.Record, p study.EventPair) study.EventPair {
-	if p.A == engine.None || p.B != engine.None {
-		return p
-	}
-	x := &a.Events[p.A]
-	for i := range b.Events {
-		y := &b.Events[i]
-		if y.Step == x.Step && y.Client == x.Client && y.Verb == x.Verb && y.Sent == x.Sent && y.At.Tick != x.At.Tick && y.Outcome != engine.Sent {
-			p.B = int32(i)
-			return p
-		}
-	}
-	return p
 }

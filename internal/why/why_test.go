@@ -18,6 +18,11 @@ import (
 	"dlock/internal/why"
 )
 
+func explain(ctx context.Context, run *study.Run, only ...audit.Law) ([]why.Answer, error) {
+	r, err := (&why.Search{Only: only, At: why.Anywhen}).Explain(ctx, run)
+	return r.Answers, err
+}
+
 func runOf(t *testing.T, file, name string) *study.Run {
 	t.Helper()
 	path := filepath.Join("..", "..", "scenarios", file)
@@ -74,7 +79,7 @@ func TestKnownCauses(t *testing.T) {
 		{"incidents/crash-before-ttl.dlk", "two steps", audit.Deadlock, []engine.Tick{0, 0, 3, 78}, []why.ChangeKind{why.Ends}},
 	} {
 		t.Run(tc.file+" "+tc.law.String(), func(t *testing.T) {
-			answers, err := why.Explain(t.Context(), runOf(t, tc.file, tc.run), []audit.Law{tc.law}, why.Anywhen)
+			answers, err := explain(t.Context(), runOf(t, tc.file, tc.run), tc.law)
 			if err != nil || len(answers) != 1 {
 				t.Fatalf("%d answers, %v", len(answers), err)
 			}
@@ -103,7 +108,7 @@ func TestKnownCauses(t *testing.T) {
 // The smallest lock-delay that helps is named: with lease 10, stall 14 and a write of B's two ticks after its grant, B must not
 // be let in before 14.
 func TestSmallestLockDelay(t *testing.T) {
-	answers, err := why.Explain(t.Context(), runOf(t, "pause.dlk", "unfenced"), []audit.Law{audit.StaleWrite}, why.Anywhen)
+	answers, err := explain(t.Context(), runOf(t, "pause.dlk", "unfenced"), audit.StaleWrite)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -136,7 +141,7 @@ func TestUnheardVotes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		answers, err := why.Explain(t.Context(), got.Items[0].Run, []audit.Law{audit.Orphan}, why.Anywhen)
+		answers, err := explain(t.Context(), got.Items[0].Run, audit.Orphan)
 		if err != nil || len(answers) != 1 {
 			t.Fatalf("%d answers, %v", len(answers), err)
 		}
@@ -170,7 +175,7 @@ func answersOf(t *testing.T, source string, law audit.Law) []why.Answer {
 	if err != nil {
 		t.Fatal(err)
 	}
-	answers, err := why.Explain(t.Context(), got.Items[0].Run, []audit.Law{law}, why.Anywhen)
+	answers, err := explain(t.Context(), got.Items[0].Run, law)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -271,8 +276,8 @@ func TestTheChainHasWhatTheClientKnew(t *testing.T) {
 	knew := 0
 	for seed := range uint64(effort.Of(600)) {
 		rec := engine.Run(randprog.New(seed, features(seed)))
-		run := &study.Run{Record: rec, Audit: audit.Judge(rec)}
-		answers, err := why.Explain(t.Context(), run, []audit.Law{audit.UnlockedWrite}, why.Anywhen)
+		run := &study.Run{Record: rec, Audit: audit.Judge(rec), SetsHorizon: true}
+		answers, err := explain(t.Context(), run, audit.UnlockedWrite)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -304,8 +309,8 @@ func TestTogetherIsTheSumOfTheAnswers(t *testing.T) {
 	merged := 0
 	for seed := range uint64(effort.Of(80)) {
 		rec := engine.Run(randprog.New(seed, features(seed)))
-		run := &study.Run{Record: rec, Audit: audit.Judge(rec)}
-		answers, err := why.Explain(t.Context(), run, nil, why.Anywhen)
+		run := &study.Run{Record: rec, Audit: audit.Judge(rec), SetsHorizon: true}
+		answers, err := explain(t.Context(), run)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -355,7 +360,7 @@ func TestTogetherIsTheSumOfTheAnswers(t *testing.T) {
 
 func TestNothingToExplain(t *testing.T) {
 	run := runOf(t, "incidents/stalled-watchdog.dlk", "the watchdog is healthy")
-	if answers, err := why.Explain(t.Context(), run, nil, why.Anywhen); err != nil || len(answers) != 0 {
+	if answers, err := explain(t.Context(), run); err != nil || len(answers) != 0 {
 		t.Errorf("%d answers, %v", len(answers), err)
 	}
 }
@@ -363,7 +368,7 @@ func TestNothingToExplain(t *testing.T) {
 func TestInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := why.Explain(ctx, runOf(t, "pause.dlk", "unfenced"), nil, why.Anywhen); !errors.Is(err, context.Canceled) {
+	if _, err := explain(ctx, runOf(t, "pause.dlk", "unfenced")); !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v", err)
 	}
 }
@@ -379,11 +384,19 @@ func TestAnswersOfRandomPrograms(t *testing.T) {
 		before := *p
 		before.Steps, before.Roots = slices.Clone(p.Steps), slices.Clone(p.Roots)
 		rec := engine.Run(p)
-		run := &study.Run{Record: rec, Audit: audit.Judge(rec)}
-		answers, err := why.Explain(t.Context(), run, nil, why.Anywhen)
+		run := &study.Run{Record: rec, Audit: audit.Judge(rec), SetsHorizon: true}
+		changed := map[why.Change]*engine.Program{}
+		search := why.Search{At: why.Anywhen, Observe: func(again *study.Run, reruns []why.Rerun) {
+			if changed[reruns[0].Change] != nil {
+				t.Errorf("seed %d: a change is compared twice", seed)
+			}
+			changed[reruns[0].Change] = again.Record.Program
+		}}
+		result, err := search.Explain(t.Context(), run)
 		if err != nil {
 			t.Fatal(err)
 		}
+		answers := result.Answers
 		if !reflect.DeepEqual(before, *p) {
 			t.Fatalf("seed %d: explaining changes the program", seed)
 		}
@@ -410,7 +423,7 @@ func TestAnswersOfRandomPrograms(t *testing.T) {
 				if r.Helps() {
 					helped++
 				}
-				if got := audit.Judge(engine.Run(r.Run.Record.Program)).Counts[a.Law]; got != r.Count {
+				if got := audit.Judge(engine.Run(changed[r.Change])).Counts[a.Law]; got != r.Count {
 					t.Errorf("seed %d: a rerun says %d, run again %d", seed, r.Count, got)
 				}
 			}

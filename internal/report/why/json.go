@@ -28,6 +28,9 @@ type jsonWhy struct {
 	Answers  []jsonAnswer `json:"answers"` // one for each broken law that was asked about, the gravest first
 	Chain    []jsonCause  `json:"chain"`   // all chains in one
 	Changes  []jsonChange `json:"changes"` // each change once
+
+	Partial   bool `json:"partial,omitempty"`   // the work limit or an interrupt left changes untried
+	Undecided int  `json:"undecided,omitempty"` // changes whose run reached a limit
 }
 
 // jsonCause is a link with the laws that it leads to, and those that it breaks.
@@ -96,12 +99,12 @@ func JSON(w io.Writer, s *dsl.Script, runs []Explained) error {
 }
 
 func whyJSON(e *Explained) jsonWhy {
-	r, t := e.Run, newExplainer(e.Run)
+	r, t := e.Run, newExplainer(e)
 	rec := r.Record
 	out := jsonWhy{
 		Name: r.Name, Kind: "why", Line: r.Line, Limit: words.LimitWord(rec.Limit), Settings: words.SettingsJSON(r.Settings), Lets: words.ValuesJSON(r.Lets),
 		Final: words.Plain(rec.FinalText()), Verdict: t.Verdict(), Fault: words.FaultWord(r.Audit.Fault), Counts: words.CountsJSON(&r.Audit.Counts, audit.Beside(rec.Program)),
-		Answers: []jsonAnswer{}, Chain: []jsonCause{}, Changes: []jsonChange{},
+		Answers: []jsonAnswer{}, Chain: []jsonCause{}, Changes: []jsonChange{}, Partial: e.Short, Undecided: e.Undecided,
 	}
 	answers := e.byGravity()
 	for i := range answers {
@@ -179,10 +182,7 @@ func (t *explainer) rerunJSON(r *why.Rerun) jsonRerun {
 		before := of.EventJSON(e)
 		out.Before = &before
 	}
-	if of, e := newExplainer(r.Run).event(r.Shown.B); e != nil {
-		after := of.EventJSON(e)
-		out.After = &after
-	}
+	out.After = t.explained.after[rerunEvent{r.Change, r.Shown}].json
 	out.Says = t.outcome(r).String()
 	return out
 }

@@ -71,6 +71,12 @@ func (t *explainer) remedies(p *page.Page, w *why.Whole, asked []audit.Law, full
 	if none := t.withoutRemedy(w, asked); len(none) > 0 {
 		p.Para(page.Say("No single change that was tried undoes " + words.List(words.LawNames(none), "or") + "."))
 	}
+	if n := t.explained.Undecided; n > 0 {
+		p.Para(page.Say("Not known: " + words.Count(n, "change") + " with which the run reaches a limit."))
+	}
+	if t.explained.Short {
+		p.Para(page.Say("The search stopped early, so other changes may help too."))
+	}
 	if full && len(useless) > 0 {
 		p.Para(page.Say("No help, the same laws stay broken: " + useless.list("and") + "."))
 	}
@@ -138,7 +144,7 @@ func boolOrder(b bool) int {
 func (t *explainer) outcome(r *why.Rerun) page.Cell {
 	parts := []string{"final " + words.Value(r.Final)}
 	if t.Record.Program.OnlyEffects() {
-		parts[0] = words.Number(r.Run.Audit.Effects) + " done"
+		parts[0] = words.Number(r.Effects) + " done"
 	}
 	if s := t.shown(r); s != "" {
 		parts = []string{t.capital(s), parts[0]}
@@ -152,19 +158,23 @@ func (t *explainer) outcome(r *why.Rerun) page.Cell {
 
 // shown words the event that came out differently in a rerun.
 func (t *explainer) shown(r *why.Rerun) string {
-	was, before := t.event(r.Shown.A)
-	is, after := newExplainer(r.Run).event(r.Shown.B)
-	switch {
-	case after != nil && before != nil && before.Outcome == after.Outcome:
-		h := is.Happened(after)
-		return "at " + words.Tick(after.At.Tick) + " " + is.clause(after, &h) + words.Prefixed(": ", h.Why)
-	case after != nil:
-		return is.brief(after)
-	case before != nil:
+	if after, ok := t.explained.after[rerunEvent{r.Change, r.Shown}]; ok {
+		return after.text
+	}
+	if was, before := t.event(r.Shown.A); before != nil {
 		h := was.Happened(before)
 		return "at " + words.Tick(before.At.Tick) + " it does not happen that " + was.clause(before, &h)
 	}
 	return ""
+}
+
+// changedEvent words an event of a rerun. If its outcome is that of the original run, the difference is in its details.
+func (t *explainer) changedEvent(e *engine.Event, sameOutcome bool) string {
+	if !sameOutcome {
+		return t.brief(e)
+	}
+	h := t.Happened(e)
+	return "at " + words.Tick(e.At.Tick) + " " + t.clause(e, &h) + words.Prefixed(": ", h.Why)
 }
 
 // brief words an event with what came of it, without the words of its line that say how it was asked.
@@ -220,11 +230,17 @@ func (t *explainer) changed(r *why.Rerun) string {
 	case "lock-delay":
 		switch {
 		case c.Settings.LockDelay <= t.Record.Program.SettingsOf(max(c.Lock, 0)).LockDelay:
+		case c.Sampled && r.Helps():
+			return word + " (" + words.Number(c.Settings.LockDelay-1) + " is too short)"
+		case c.Sampled:
+			return "the lock-delays sampled up to " + words.Number(c.Settings.LockDelay)
 		case r.Helps():
 			return word + " (the smallest)"
 		default:
 			return "any lock-delay up to " + words.Number(c.Settings.LockDelay)
 		}
+	case why.Ends, why.Looks:
+		return string(c.Kind) + " " + words.Number(c.Ticks)
 	case why.KeepState:
 		return "restarts that keep their state"
 	case why.KeepFence:

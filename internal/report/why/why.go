@@ -15,17 +15,8 @@ import (
 	"dlock/internal/page"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
-	"dlock/internal/study"
 	"dlock/internal/why"
 )
-
-// Explained is a run with the answers about its broken laws.
-type Explained struct {
-	Run     *study.Run
-	Answers []why.Answer
-	Only    []audit.Law // the laws that were asked about; none: all
-	At      engine.Tick // of the breaches that were asked about, or why.Anywhen
-}
 
 // Print writes, for each run, which laws it breaks, the chain of events that led to it, and which changes reruns have shown to
 // help. It returns the first error of w.
@@ -39,9 +30,12 @@ func Markdown(w io.Writer, s *dsl.Script, runs []Explained, o words.Options) err
 }
 
 // explainer tells of one run what led to its broken laws.
-type explainer struct{ *run.Teller }
+type explainer struct {
+	*run.Teller
+	explained *Explained // nil in one that only words events
+}
 
-func newExplainer(r *study.Run) *explainer { return &explainer{run.Tell(r)} }
+func newExplainer(e *Explained) *explainer { return &explainer{run.Tell(e.Run), e} }
 
 // event gives an event of the run, and who explains it: of several locks and resources the one that it is about.
 func (t *explainer) event(index int32) (*explainer, *engine.Event) {
@@ -49,7 +43,7 @@ func (t *explainer) event(index int32) (*explainer, *engine.Event) {
 		return t, nil
 	}
 	of, e := t.Teller.Teller(index)
-	return &explainer{of}, e
+	return &explainer{Teller: of}, e
 }
 
 func whyPage(s *dsl.Script, runs []Explained, full bool) *page.Page {
@@ -58,7 +52,7 @@ func whyPage(s *dsl.Script, runs []Explained, full bool) *page.Page {
 	for i := range runs {
 		e := &runs[i]
 		p.Heading(page.Bold.Say(words.RunName(e.Run)), page.Say("  "+words.Headline(e.Run)))
-		t := newExplainer(e.Run)
+		t := newExplainer(e)
 		switch {
 		case e.Run.Inconclusive():
 			t.verdicts(p)
@@ -190,7 +184,7 @@ func (t *explainer) isName(word string) bool {
 
 // link words one event of a chain as a sentence.
 func (t *explainer) link(l *why.Link) string {
-	of := &explainer{t.Part(l.Of)}
+	of := &explainer{Teller: t.Part(l.Of)}
 	switch l.Kind {
 	case why.LinkHold:
 		h := facts.At(of.Audit.Holders, l.Index)

@@ -21,16 +21,22 @@ import (
 	"dlock/internal/why"
 )
 
+func explain(t *testing.T, r *study.Run) Explained {
+	t.Helper()
+	e := Explained{Run: r}
+	var err error
+	if e.Result, err = (&why.Search{At: why.Anywhen, Observe: e.Observe}).Explain(t.Context(), r); err != nil {
+		t.Fatal(err)
+	}
+	return e
+}
+
 // explained gives the answers about the broken laws of a file's runs.
 func explained(t *testing.T, f *study.File) []Explained {
 	t.Helper()
 	var runs []Explained
 	for _, it := range f.Items {
-		answers, err := why.Explain(t.Context(), it.Run, nil, why.Anywhen)
-		if err != nil {
-			t.Fatal(err)
-		}
-		runs = append(runs, Explained{Run: it.Run, Answers: answers})
+		runs = append(runs, explain(t, it.Run))
 	}
 	return runs
 }
@@ -330,13 +336,9 @@ func TestEventsThatDoNotHappen(t *testing.T) {
 			seed = 4075 // whose rerun lacks one
 		}
 		rec := engine.Run(randprog.New(seed, randprog.All))
-		run := &study.Run{Record: rec, Audit: audit.Judge(rec)}
-		answers, err := why.Explain(t.Context(), run, nil, why.Anywhen)
-		if err != nil {
-			t.Fatal(err)
-		}
+		run := &study.Run{Record: rec, Audit: audit.Judge(rec), SetsHorizon: true}
 		write := func(w io.Writer) error {
-			return Print(w, &dsl.Script{File: "x.dlk"}, []Explained{{Run: run, Answers: answers}}, words.Options{Terminal: page.Terminal{Width: 1000}, Full: true})
+			return Print(w, &dsl.Script{File: "x.dlk"}, []Explained{explain(t, run)}, words.Options{Terminal: page.Terminal{Width: 1000}, Full: true})
 		}
 		got := reporttest.Narrowed(reporttest.Text(t, write))
 		if strings.Contains(got, "come to pass") {
@@ -355,12 +357,8 @@ func TestEachLockHasItsName(t *testing.T) {
 	named := 0
 	for seed := range uint64(max(3, effort.Of(60))) {
 		rec := engine.Run(randprog.New(seed, randprog.All|randprog.Walked|randprog.Locks))
-		run := &study.Run{Record: rec, Audit: audit.Judge(rec)}
-		answers, err := why.Explain(t.Context(), run, nil, why.Anywhen)
-		if err != nil {
-			t.Fatal(err)
-		}
-		explained := []Explained{{Run: run, Answers: answers}}
+		run := &study.Run{Record: rec, Audit: audit.Judge(rec), SetsHorizon: true}
+		explained := []Explained{explain(t, run)}
 		got := reporttest.Narrowed(reporttest.Text(t, func(w io.Writer) error {
 			return Print(w, &dsl.Script{File: "x.dlk"}, explained, words.Options{Terminal: page.Terminal{Width: 1000}, Full: true})
 		}))
