@@ -17,11 +17,11 @@ func (a *app) mutateCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "mutate FILE…",
 		Short: "Find out whether the claims of a schedule would notice a change, and which are missing",
-		Long: `It makes small changes to the schedule, one at a time, and runs what comes out. Each number becomes one more and one less, each line is dropped, neighbouring lines of one tick change places, and each setting gets its other words. Claims stay as they are.
+		Long: `It makes small changes to the schedule, one at a time, and runs what comes out. Each number becomes one more and one less, each line is dropped, neighbouring lines of one tick change places, and each setting gets its other words. In a file with large times, each time also moves by a power of ten: by 1000 where leases are 30000. Claims stay as they are.
 
 A change counts if it alters a final value or how often a law is broken, in any run, cell or family of the file. A changed schedule with an error does not count. The score is how many of the changes that count make a claim fail.
 
-Exit code 1 if a score is below --at-least, and 3 if a limit was reached first.`,
+Exit code 1 if a score is below --at-least, and 3 if a limit or an interrupt left changes untried.`,
 		Example: `  dlock mutate scenarios/pause.dlk
   dlock mutate scenarios/pause.dlk --full
   dlock mutate scenarios/pause.dlk --at-least 90`,
@@ -41,6 +41,10 @@ Exit code 1 if a score is below --at-least, and 3 if a limit was reached first.`
 			var all []*mutate.File
 			for _, in := range found {
 				f, err := a.mutate(cmd.Context(), in.name, workers(jobs))
+				if errors.Is(err, context.Canceled) && len(all) > 0 { // the JSON of the earlier files is still to be written
+					a.fail(err)
+					break
+				}
 				if err != nil {
 					return err
 				}
@@ -51,7 +55,7 @@ Exit code 1 if a score is below --at-least, and 3 if a limit was reached first.`
 					continue
 				}
 				a.takeFaults() // mere warnings
-				if percent := mutatepage.Percent(f); percent < atLeast {
+				if percent := mutatepage.Percent(f); percent < atLeast && !f.Interrupted {
 					a.end(refuted)
 				}
 				if format == "json" {
@@ -79,19 +83,22 @@ Exit code 1 if a score is below --at-least, and 3 if a limit was reached first.`
 
 // mutate tries the changes of a file; nil if it has errors, which were shown.
 func (a *app) mutate(ctx context.Context, name string, jobs int) (*mutate.File, error) {
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
 	s := a.script(name)
 	if s == nil {
 		return nil, nil //nolint:nilnil // the diagnostics have been shown
 	}
 	bar := a.progress("changes of " + shown(s.name))
 	defer bar.stop()
-	f, ds, err := mutate.Of(ctx, s.name, s.text, mutate.Options{Jobs: jobs, Progress: bar.at})
+	f, ds, err := mutate.Of(ctx, s.name, s.text, mutate.Options{Jobs: jobs, Progress: a.searching(bar)})
 	bar.stop()
 	if err != nil || !a.diagnose(s, ds) || f == nil {
 		return nil, err
 	}
 	if f.Short() {
-		a.fail(failf(inconclusive, "%s: a limit was reached; %s", shown(s.name), unseen(f)))
+		a.fail(failf(inconclusive, "%s: %s; %s", shown(s.name), stopReason(ctx), unseen(f)))
 	}
 	return f, nil
 }
@@ -100,6 +107,9 @@ func (a *app) mutate(ctx context.Context, name string, jobs int) (*mutate.File, 
 func unseen(f *mutate.File) string {
 	if n := f.Changes - len(f.Mutants); n > 0 {
 		return fmt.Sprintf("%d of %d changes were not tried", n, f.Changes)
+	}
+	if f.Interrupted {
+		return "no claims to add were looked for"
 	}
 	for _, b := range f.Blocks {
 		if b.Limited {

@@ -8,6 +8,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
+	"dlock/internal/numbers"
 )
 
 // Kind says what a change does to a schedule.
@@ -15,7 +16,7 @@ type Kind uint8
 
 // The kinds of changes.
 const (
-	Moved   Kind = iota // a number is one more or one less
+	Moved   Kind = iota // a number is one more or one less; a time also one unit of the file
 	Dropped             // a line is gone, with its blocks
 	Swapped             // two neighbouring lines of one tick have changed places
 	Turned              // a setting has another of its words
@@ -64,9 +65,20 @@ type finder struct {
 	block int                   // whose lines it goes through, -1 for the top level
 	seen  int                   // blocks so far
 	all   []Change
+
+	unit  int64           // by which times move, besides by 1
+	times map[[2]int]bool // the line and column of each literal that is a time; empty if the unit is 1
 }
 
 func newFinder(text string) *finder { return &finder{text: text, block: -1} }
+
+// scale makes the times of a script move by a unit too: in a file in milliseconds, one tick rarely alters anything.
+func (f *finder) scale(script *dsl.Script, unit engine.Tick) {
+	f.unit, f.times = int64(unit), map[[2]int]bool{}
+	for _, n := range numbers.TimeLiterals(script) {
+		f.times[[2]int{n.At.Start.Line, n.At.Start.Col}] = true
+	}
+}
 
 // lines goes through the lines of a block.
 func (f *finder) lines(list []*dsl.Statement) {
@@ -139,7 +151,11 @@ func (f *finder) numbers(s *dsl.Statement) {
 			from--
 		}
 		before := f.text[t[from].At.Offset:t[i].At.Offset]
-		for _, v := range [...]int64{n + 1, n - 1} {
+		values := []int64{n + 1, n - 1}
+		if f.times[[2]int{t[i].At.Line, t[i].At.Col}] {
+			values = append(values, n+f.unit, n-f.unit)
+		}
+		for _, v := range values {
 			if v >= 0 {
 				is := strconv.FormatInt(v, 10)
 				f.add(s, Change{Kind: Moved, Was: before + t[i].Text, Is: before + is, edits: []edit{{t[i].At.Offset, t[i].At.Offset + len(t[i].Text), is}}})

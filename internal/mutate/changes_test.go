@@ -73,8 +73,11 @@ func TestEvenly(t *testing.T) {
 	if some := evenly(all, 1); len(some) != MaxChanges || some[1].Line != 3 || some[MaxChanges-1].Line != 3*MaxChanges-3 {
 		t.Errorf("%d changes", len(some))
 	}
-	if some := evenly(all, MaxWork/10); len(some) != 10 {
+	if some := evenly(all, sampleWork/10); len(some) != 10 {
 		t.Errorf("%d changes, want 10", len(some))
+	}
+	if some := evenly(all[:10], MaxWork/10); len(some) != 10 {
+		t.Errorf("%d changes, although all 10 fit", len(some))
 	}
 	if some := evenly(all, 2*MaxWork); len(some) != 1 {
 		t.Errorf("%d changes, want 1", len(some))

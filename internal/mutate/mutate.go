@@ -3,6 +3,7 @@
 package mutate
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"runtime/debug"
@@ -12,6 +13,9 @@ import (
 	"sync/atomic"
 
 	"dlock/dsl"
+	"dlock/engine"
+	"dlock/internal/numbers"
+	"dlock/internal/rerun"
 	"dlock/internal/study"
 )
 
@@ -20,6 +24,10 @@ const (
 	MaxChanges = 2_000       // changes that are tried; of more, as many are taken evenly from the whole file
 	MaxStates  = 1_000_000   // states of a slice of a family, or members that are walked
 	MaxWork    = 300_000_000 // events of runs and cells, with lines and states as so many events, over all changes: of larger files fewer are tried
+	// sampleWork replaces MaxWork where not every change can be tried. The result is an estimate then, and not worth the full wait.
+	sampleWork = MaxWork / 10
+	// maxHeld bounds the size of the runs that all workers hold at once, in entries of a record: a few hundred megabytes.
+	maxHeld = 2_000_000
 )
 
 // Fate says what came of a change.
@@ -59,6 +67,8 @@ type File struct {
 	// Missing holds the claims that would notice most of what goes unnoticed, the best one first. It is empty if a claim fails: what is
 	// true of the schedule as it is may be the fault that this claim found.
 	Missing []Proposal
+	// Interrupted reports that the context ended. Mutants then has the changes that were finished, and no claim is proposed.
+	Interrupted bool
 }
 
 // Count gives how many changes have a fate.
@@ -78,9 +88,9 @@ func (f *File) Score() (noticed, of int) {
 	return noticed, noticed + f.Count(Unnoticed)
 }
 
-// Short tells whether a limit left something out: changes, or a block that was not looked at.
+// Short tells whether a limit or an interrupt left something out: changes, or a block that was not looked at.
 func (f *File) Short() bool {
-	return f.Changes > len(f.Mutants) || f.Count(Undecided) > 0 || slices.ContainsFunc(f.Blocks, func(b Block) bool { return b.Limited })
+	return f.Interrupted || f.Changes > len(f.Mutants) || f.Count(Undecided) > 0 || slices.ContainsFunc(f.Blocks, func(b Block) bool { return b.Limited })
 }
 
 // Options says how it is done. It changes no result.
@@ -115,6 +125,7 @@ func Of(ctx context.Context, name string, text []byte, o Options) (*File, dsl.Di
 	find := newFinder(t.text)
 	const line = 100 // to read a line takes as long as so many events
 	work := line * int64(1+strings.Count(t.text, "\n"))
+	held, unit := work, engine.Tick(1)
 	for i := range file.Items {
 		it := &file.Items[i]
 		o, sound := outcomeOf(it), []bool{}
@@ -127,25 +138,55 @@ func Of(ctx context.Context, name string, text []byte, o Options) (*File, dsl.Di
 		}
 		t.base, t.sound = append(t.base, o), append(t.sound, sound)
 		t.out.Blocks = append(t.out.Blocks, blockOf(it, o.limited))
-		events := 1
-		for _, r := range played(it) {
-			events = max(events, len(r.Record.Events))
+		events := int64(1)
+		for k, r := range played(it) {
+			const entriesPerEvent = 16 // more than that are the votes of many servers
+			size := rerun.Cost(r.Record, r.Audit) + rerun.HorizonCost(r.Record, r.Audit)
+			events = max(events, int64(len(r.Record.Events)), size/entriesPerEvent, int64(len(r.Record.FinalText())))
+			held += size
+			if k == 0 { // later cells of a sweep often hold a huge value that stands for "never"
+				unit = max(unit, numbers.Unit(r.Record.Program))
+			}
 			find.ticks = append(find.ticks, ticksOf(r.Record.Program))
 		}
-		work += workOf(it, int64(events))
+		work += workOf(it, events)
 	}
+	if unit > 1 {
+		find.scale(file.Script, unit)
+	}
+	t.o.Jobs = min(o.Jobs, int(maxHeld/held))
 	find.lines(t.outline)
 	t.out.Changes = len(find.all)
 	for _, c := range evenly(find.all, work) {
 		t.out.Mutants = append(t.out.Mutants, Mutant{Change: c})
 	}
-	if err := t.each(ctx, len(t.out.Mutants), t.try); err != nil {
+	err = t.tryAll(ctx)
+	if err == nil && t.out.Failing == 0 {
+		err = t.propose(ctx, file)
+	}
+	if err != nil && !errors.Is(err, ctx.Err()) && !errors.Is(err, context.Cause(ctx)) {
 		return nil, ds, err
 	}
-	if t.out.Failing > 0 {
-		return t.out, ds, nil
+	t.out.Interrupted = err != nil
+	return t.out, ds, nil
+}
+
+// tryAll finds the fate of every mutant. After an error, only the finished ones are left.
+func (t *tester) tryAll(ctx context.Context) error {
+	all := t.out.Mutants
+	finished := make([]bool, len(all))
+	err := t.each(ctx, len(all), func(ctx context.Context, i int) error {
+		err := t.try(ctx, i)
+		finished[i] = err == nil
+		return err
+	})
+	t.out.Mutants = all[:0]
+	for i := range all {
+		if finished[i] {
+			t.out.Mutants = append(t.out.Mutants, all[i])
+		}
 	}
-	return t.out, ds, t.propose(ctx, file)
+	return err
 }
 
 // evenly takes as many changes as the limits allow, from the whole file, where each costs so much work.
@@ -154,6 +195,7 @@ func evenly(all []Change, work int64) []Change {
 	if n == len(all) {
 		return all
 	}
+	n = min(n, int(max(1, sampleWork/work)))
 	some := make([]Change, n)
 	for i := range some {
 		some[i] = all[i*len(all)/n]
@@ -216,7 +258,23 @@ func workOf(it *study.Item, events int64) int64 {
 
 // run runs a text, or only some of its blocks. There is no file if the text has errors.
 func (t *tester) run(ctx context.Context, text string, only []string) (*study.File, dsl.Diagnostics, error) {
-	script, ds := dsl.Parse(t.name, []byte(text))
+	type result struct {
+		file *study.File
+		ds   dsl.Diagnostics
+		err  error
+	}
+	r, err := rerun.Await(ctx, func() result {
+		file, ds, err := runText(ctx, t.name, text, only)
+		return result{file, ds, err}
+	})
+	if err := cmp.Or(err, ctx.Err()); err != nil { // an interrupted family would look like one that reached a limit
+		return nil, nil, err
+	}
+	return r.file, r.ds, r.err
+}
+
+func runText(ctx context.Context, name, text string, only []string) (*study.File, dsl.Diagnostics, error) {
+	script, ds := dsl.Parse(name, []byte(text))
 	if ds.HasErrors() {
 		return nil, ds, nil
 	}

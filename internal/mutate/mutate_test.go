@@ -94,7 +94,8 @@ func TestWhatCannotRun(t *testing.T) {
 		t.Error(f, ds, err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	_, _, err := Of(ctx, "x.dlk", []byte(work), Options{Progress: func(int64, int64) { cancel() }})
+	cancel()
+	_, _, err := Of(ctx, "x.dlk", []byte(work), Options{})
 	if !errors.Is(err, context.Canceled) {
 		t.Error(err)
 	}
@@ -157,5 +158,34 @@ func TestProposalsAreTrue(t *testing.T) {
 	}
 	if proposed == 0 {
 		t.Error("no claim was proposed")
+	}
+}
+
+func TestInterruptKeepsFinishedChanges(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	f, _, err := Of(ctx, "x.dlk", []byte(work), Options{Progress: func(done, _ int64) {
+		if done == 5 {
+			cancel()
+		}
+	}})
+	if err != nil || !f.Interrupted || !f.Short() || !reflect.DeepEqual(f.Mutants, mutated(t, work).Mutants[:5]) {
+		t.Errorf("%+v, %v", f, err)
+	}
+}
+
+func TestTimesMoveByTheUnitOfTheFile(t *testing.T) {
+	f := mutated(t, "servers 3\nlet lease = 30000\nsteps job(after) {\n  +after write \"A\"\n}\nat 7 A acquire ttl lease {\n  +13 use job(29501)\n}\n")
+	var altering []string
+	for _, m := range f.Mutants {
+		if m.Kind == Moved && m.Fate == Unnoticed {
+			altering = append(altering, m.Is)
+		}
+		if m.Is == "servers 1003" {
+			t.Error("a count moved as a time does")
+		}
+	}
+	if want := []string{"lease = 29000", "+1013", "(30501"}; !reflect.DeepEqual(altering, want) {
+		t.Errorf("got %q, want %q", altering, want)
 	}
 }

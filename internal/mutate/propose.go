@@ -10,6 +10,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
+	"dlock/internal/rerun"
 	"dlock/internal/study"
 )
 
@@ -275,18 +276,27 @@ func (t *tester) judged(ctx context.Context, edits []edit, k int, some probes) (
 
 // sayable leaves out the claims of a block that are errors in a text with some edits.
 func (t *tester) sayable(ctx context.Context, edits []edit, k int, all probes) (probes, error) {
-	var kept probes
-	for _, c := range all {
-		if ctx.Err() != nil {
-			return nil, ctx.Err()
+	kept := make([]probes, len(t.base))
+	kept[k] = slices.Clone(all)
+	for { // the parser may stop before it has reported every error
+		text := apply(t.text, slices.Concat(edits, t.with(kept)))
+		ds, err := rerun.Await(ctx, func() dsl.Diagnostics {
+			_, ds := dsl.Parse(t.name, []byte(text))
+			return ds
+		})
+		if err != nil || !ds.HasErrors() {
+			return kept[k], err
 		}
-		one := make([]probes, len(t.base))
-		one[k] = probes{c}
-		if _, ds := dsl.Parse(t.name, []byte(apply(t.text, slices.Concat(edits, t.with(one))))); !ds.HasErrors() {
-			kept = append(kept, c)
+		lines, before := strings.Split(text, "\n"), len(kept[k])
+		for i := range ds {
+			if line := ds[i].Span.Start.Line; ds[i:i+1].HasErrors() && line >= 1 && line <= len(lines) {
+				kept[k] = slices.DeleteFunc(kept[k], func(claim string) bool { return claim == lines[line-1] })
+			}
+		}
+		if len(kept[k]) == before {
+			return nil, nil
 		}
 	}
-	return kept, nil
 }
 
 // noticing tells which claims fail under a change, of the blocks in which it alters something.

@@ -23,6 +23,8 @@ type jsonFile struct {
 	Failing  int            `json:"failing"` // claims that fail without any change
 	Missing  []jsonProposal `json:"missing"`
 	Mutants  []jsonMutant   `json:"mutants"`
+	// Partial is there if a limit or an interrupt left something out.
+	Partial bool `json:"partial,omitempty"`
 	// Diagnostics is there only for a script that cannot be run.
 	Diagnostics []words.Diagnostic `json:"diagnostics,omitempty"`
 }
@@ -58,7 +60,7 @@ func JSON(w io.Writer, files []*mutate.File) error {
 	for _, f := range files {
 		noticed, of := f.Score()
 		file := jsonFile{File: f.Script.File, Scenario: f.Script.Title, Percent: Percent(f), Noticed: noticed, Alters: of, Changes: f.Changes, Failing: f.Failing,
-			Missing: []jsonProposal{}, Mutants: []jsonMutant{}}
+			Missing: []jsonProposal{}, Mutants: []jsonMutant{}, Partial: f.Short()}
 		if len(f.Diagnostics) > 0 {
 			file.Percent, file.Diagnostics = 0, words.DiagnosticsJSON(f.Diagnostics)
 		}

@@ -32,19 +32,22 @@ func Print(w io.Writer, f *mutate.File, o words.Options) error {
 		tone = page.Bad
 	}
 	if of == 0 && f.Short() {
-		p.Para(page.Say("A limit was reached before any change altered a final value or how often a law is broken."))
+		p.Para(page.Say("The search stopped before any change altered a final value or how often a law is broken."))
 	} else if of == 0 {
 		p.Para(page.Say("No change alters a final value or how often a law is broken, so there is nothing to notice."))
 	} else {
 		p.Para(page.Say("The claims notice "), tone.Say(words.Number(noticed)+" of "+words.Number(of)),
 			page.Say(" changes that alter a final value or how often a law is broken: "+words.Number(Percent(f))+" %."))
 	}
+	if len(f.Mutants) < f.Changes {
+		p.Para(page.Say("Tried only " + words.Number(len(f.Mutants)) + " of " + words.Count(f.Changes, "change") + "."))
+	}
 	if f.Failing > 0 {
 		p.Para(page.Bad.Say(words.Count(f.Failing, "claim") + " " + words.Plural(f.Failing, "fails", "fail") + " already, and " + words.Plural(f.Failing, "notices", "notice") + " nothing; `dlock run` shows why. Mend " + words.Plural(f.Failing, "it", "them") + " first: claims to add are proposed when every claim holds."))
 	}
 	missing(p, f)
 	beyond := mutants(f, nothingNotices(f))
-	if f.Failing > 0 {
+	if f.Failing > 0 || f.Interrupted {
 		beyond = nil // none was looked for
 	}
 	if len(beyond) > 0 {
@@ -52,7 +55,7 @@ func Print(w io.Writer, f *mutate.File, o words.Options) error {
 		p.Para(page.Say(whyNone(f, beyond)))
 		changes(p, f, beyond, o.Full)
 	}
-	if o.Full {
+	if o.Full || f.Interrupted {
 		var open []*mutate.Mutant
 		for i := range f.Mutants {
 			if m := &f.Mutants[i]; m.Fate == mutate.Unnoticed && !slices.Contains(beyond, m) {
@@ -61,7 +64,7 @@ func Print(w io.Writer, f *mutate.File, o words.Options) error {
 		}
 		if len(open) > 0 {
 			p.Section(page.Bold.Say("Changes that go unnoticed"))
-			changes(p, f, open, true)
+			changes(p, f, open, o.Full)
 		}
 		tried(p, f)
 	}
