@@ -5,20 +5,42 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"dlock/dsl"
 	"dlock/engine"
+	"dlock/internal/rerun"
 	"dlock/internal/study"
 )
 
 // maxClaims bounds the claims that are written; the first ones say most.
 const maxClaims = 20
 
-// finish formats the result, with claims that hold and could have failed.
+// grace is how long an interrupted search may take to format its result and check its claims.
+const grace = 300 * time.Millisecond
+
+// finish returns the text of the result. If an interrupt leaves no time to run it again, it stays unformatted and claims only the laws,
+// which every accepted candidate is known to break.
 func (s *shrinker) finish(ctx context.Context) []byte {
 	s.entitle()
 	text := s.doc.text(nil)
+	late, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	defer cancel()
+	stop := context.AfterFunc(ctx, func() { time.AfterFunc(grace, cancel) })
+	defer stop()
+	if out, err := rerun.Await(late, func() []byte { return s.withClaims(context.WithoutCancel(ctx), text) }); err == nil {
+		return out
+	}
+	out := []byte(text + "\n")
+	for _, l := range s.keep {
+		out = fmt.Appendf(out, "expect %s\n", l)
+	}
+	return out
+}
+
+// withClaims formats a schedule, with claims that hold and could have failed.
+func (s *shrinker) withClaims(ctx context.Context, text string) []byte {
 	claims := s.claims(text)
 	for {
 		out := text

@@ -18,7 +18,7 @@ func (s *shrinker) dropFrom(list *[]*node) bool {
 	smaller := false
 	for size := len(*list); size >= 1; size /= 2 {
 		// From the end: what comes late needs what comes early, a let or a lock, and seldom the other way round.
-		for hi := len(*list); hi > 0; {
+		for hi := len(*list); hi > 0 && !s.short; {
 			lo := max(0, hi-size)
 			old := *list
 			var kept []*node
@@ -75,7 +75,7 @@ func (s *shrinker) nodes() []*node {
 func (s *shrinker) dropWords() bool {
 	smaller := false
 	for _, n := range s.nodes() {
-		for again := true; again; {
+		for again := true; again && !s.short; {
 			again = s.dropStretch(n)
 			smaller = smaller || again
 		}
@@ -196,10 +196,13 @@ func (s *shrinker) lowerNumbers() bool {
 	}
 	all := s.numbersOf()
 	smaller = s.lowerFrom(all, nil) || smaller
+	if s.short {
+		return smaller
+	}
 	ticks := s.ticks()
 	smaller = s.lowerFrom(ticks, nil) || smaller
 	for _, d := range s.numbersOf() {
-		if !slices.Contains(ticks, d) {
+		if !s.short && !slices.Contains(ticks, d) {
 			smaller = s.lowerFrom(ticks, []digits{d}) || smaller
 		}
 	}
@@ -273,10 +276,15 @@ type edit struct {
 
 // change does edits, which do not overlap, if the laws stay broken.
 func (s *shrinker) change(text string, edits []edit) bool {
-	slices.SortFunc(edits, func(a, b edit) int { return b.lo - a.lo })
+	slices.SortFunc(edits, func(a, b edit) int { return a.lo - b.lo })
+	var b strings.Builder
+	at := 0
 	for _, e := range edits {
-		text = text[:e.lo] + e.text + text[e.hi:]
+		b.WriteString(text[at:e.lo])
+		b.WriteString(e.text)
+		at = e.hi
 	}
+	text = b.String() + text[at:]
 	if !s.breaks(text) {
 		return false
 	}
@@ -335,10 +343,8 @@ func formulas(script *dsl.Script) []dsl.Expr {
 	for _, l := range script.Lets {
 		all = append(all, l.Expr)
 	}
-	for _, set := range script.Settings {
-		if set.Value.Expr != nil {
-			all = append(all, set.Value.Expr)
-		}
+	for _, set := range numbers.Settings(script) {
+		all = append(all, set.Value.Expr)
 	}
 	for _, p := range numbers.Of(script.Steps) {
 		all = append(all, *p.Expr)

@@ -15,6 +15,7 @@ import (
 	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/numbers"
+	"dlock/internal/rerun"
 )
 
 const (
@@ -23,7 +24,7 @@ const (
 	// maxBytes and maxWork bound what the candidates are together, since one can be as large as a file and run as long as
 	// a run: about a minute each.
 	maxBytes = 64 << 20
-	maxWork  = 50_000_000
+	maxWork  = 150_000_000
 )
 
 // Options says what of a file is shrunk and what must stay.
@@ -78,7 +79,7 @@ type shrinker struct {
 	most  int
 	tried int
 	bytes int
-	work  int
+	work  int64
 	short bool
 
 	progress func(tried, most int64)
@@ -125,7 +126,7 @@ func Shrink(ctx context.Context, name string, text []byte, o Options) (*Result, 
 		}
 		r := &Result{Run: run, Before: counted(s.doc.list), Rule: s.rule}
 		s.minimise()
-		r.Text, r.After, r.Tried, r.Short = s.finish(context.WithoutCancel(ctx)), counted(s.doc.list), s.tried, s.short
+		r.Text, r.After, r.Tried, r.Short = s.finish(ctx), counted(s.doc.list), s.tried, s.short
 		return r, nil
 	}
 	return nil, none
@@ -175,7 +176,7 @@ func missed(rep *audit.Report, keep []audit.Law) []audit.Law {
 }
 
 // holds tells whether the schedule as it stands still breaks the laws. No candidate is tried twice.
-func (s *shrinker) holds() bool { return s.breaks(s.doc.text(nil)) }
+func (s *shrinker) holds() bool { return !s.short && s.breaks(s.doc.text(nil)) }
 
 func (s *shrinker) breaks(text string) bool {
 	if known, ok := s.seen[text]; ok {
@@ -190,13 +191,25 @@ func (s *shrinker) breaks(text string) bool {
 		s.progress(int64(s.tried), int64(s.most))
 	}
 	s.bytes += len(text)
-	rec, rep, _ := judge(s.name, text)
-	ok := rec != nil && rec.Limit == engine.NoLimit && len(missed(rep, s.keep)) == 0 && s.rule.allows(rec, rep)
-	if rec != nil {
-		s.work += len(rec.Events) + len(rec.Votes)
+	type verdict struct {
+		breaks bool
+		cost   int64
 	}
-	s.seen[text] = ok
-	return ok
+	v, err := rerun.Await(s.ctx, func() verdict {
+		rec, rep, _ := judge(s.name, text)
+		if rec == nil {
+			return verdict{}
+		}
+		cost := rerun.Cost(rec, rep) + rerun.HorizonCost(rec, rep)
+		return verdict{rec.Limit == engine.NoLimit && len(missed(rep, s.keep)) == 0 && s.rule.allows(rec, rep), cost}
+	})
+	if err != nil {
+		s.short = true
+		return false
+	}
+	s.work += v.cost
+	s.seen[text] = v.breaks
+	return v.breaks
 }
 
 // minimise goes on until nothing can be made smaller by any of the passes.
@@ -204,8 +217,8 @@ func (s *shrinker) minimise() {
 	s.seen[s.doc.text(nil)] = true
 	for again := true; again && !s.short; {
 		again = false
-		for _, pass := range [...]func() bool{s.dropStatements, s.dropWords, s.lowerNumbers, s.writeLetsOut, s.evaluate} {
-			if pass() {
+		for _, pass := range [...]func() bool{s.dropStatements, s.dropWords, s.rescale, s.lowerNumbers, s.writeLetsOut, s.evaluate} {
+			if !s.short && pass() {
 				again = true
 			}
 		}
