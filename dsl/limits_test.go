@@ -83,7 +83,7 @@ func TestHostileTexts(t *testing.T) {
 			}
 			return after.TotalAlloc - before.TotalAlloc
 		}
-		size := max(effort.Of(16<<10), 3<<10) // large enough to reach maxSuggestions
+		size := max(effort.Of(16<<10), 4<<10) // enough for the longest line, and to reach maxSuggestions
 		// Four times the text may cost eight times the work; quadratic growth would be sixteen.
 		if small, large := work(size), work(4*size); large > 8*small {
 			t.Errorf("%s: a text allocates %d bytes, and four times the text %d", name, small, large)
