@@ -1,4 +1,4 @@
-// Package horizon chooses the tick at which retries, waits, watchdogs and keepalives stop, and finds out whether that tick decided a result.
+// Package horizon chooses the tick at which retries, waits, watchdogs and keepalives stop.
 //
 // The story of a run is everything that does not merely repeat: its steps, its grants, the first renewal that fails. The default horizon
 // lies after the end of the story. Default finds that end by simulation. ForFamily, which cannot simulate every member, uses an estimate.

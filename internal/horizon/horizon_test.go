@@ -12,6 +12,7 @@ import (
 	"dlock/internal/horizon"
 	"dlock/internal/randprog"
 	"dlock/internal/randtext"
+	"dlock/internal/rerun"
 )
 
 func random(seed uint64) *engine.Program {
@@ -127,7 +128,7 @@ func TestCheckNoticesAHorizonThatDecides(t *testing.T) {
 			continue
 		}
 		decided++
-		if horizon.Check(cut, audit.Judge(cut), 0) == nil {
+		if rerun.CheckHorizon(cut, audit.Judge(cut), 0) == nil {
 			t.Errorf("seed %d: %s in place of %s goes unreported\n%s", seed, result(cut), result(whole), randtext.Write(p, false))
 		}
 	}

@@ -128,7 +128,7 @@ type Run struct {
 	Undecided int              // shifts whose run reached a limit of the engine
 	Limit     engine.LimitKind // the run itself stopped early; then it has no verdicts
 	// Cutoff is set if the horizon decided a result of the run itself.
-	Cutoff *horizon.Cutoff
+	Cutoff *rerun.Cutoff
 }
 
 // Short tells whether the search ended before MaxShift, or could not begin.
@@ -228,9 +228,9 @@ func (s *scan) run(ctx context.Context) (*Run, dsl.Diagnostics) {
 	}
 	s.lines = int64(len(prog.Steps) + len(s.lets))
 	if b.SetsHorizon() {
-		s.out.Cutoff = horizon.Check(base.rec, base.aud, 0)
+		s.out.Cutoff = rerun.CheckHorizon(base.rec, base.aud, 0)
 	} else if !covered {
-		s.out.Cutoff = &horizon.Cutoff{At: prog.Settings.Horizon}
+		s.out.Cutoff = &rerun.Cutoff{At: prog.Settings.Horizon}
 	}
 	s.findKnobs(prog)
 	s.out.Knobs = len(s.knobs)

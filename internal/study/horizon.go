@@ -5,17 +5,18 @@ import (
 	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/horizon"
+	"dlock/internal/rerun"
 )
 
 // cutoff returns what the horizon cut off a run of b's program; nil if nothing that matters. covered is the result of b.ExtendHorizon.
-func cutoff(b *compile.Binder, covered bool, rec *engine.Record, rep *audit.Report) *horizon.Cutoff {
+func cutoff(b *compile.Binder, covered bool, rec *engine.Record, rep *audit.Report) *rerun.Cutoff {
 	switch {
 	case b.SetsHorizon():
-		return horizon.Check(rec, rep, b.LastClaimTick())
+		return rerun.CheckHorizon(rec, rep, b.LastClaimTick())
 	case covered, rec.Limit != engine.NoLimit:
 		return nil
 	}
-	return &horizon.Cutoff{At: rec.Program.Settings.Horizon}
+	return &rerun.Cutoff{At: rec.Program.Settings.Horizon}
 }
 
 // runCell runs the program that b.BindShort returned, and again if its story needs a later horizon. Most cells need one run.
@@ -35,7 +36,7 @@ func runCell(b *compile.Binder, prog *engine.Program, m *engine.Machine, rec *en
 // CutCell is a cell of a sweep whose result the horizon decided.
 type CutCell struct {
 	At     []Value
-	Cutoff *horizon.Cutoff
+	Cutoff *rerun.Cutoff
 	index  int64
 }
 

@@ -9,7 +9,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
-	"dlock/internal/horizon"
+	"dlock/internal/rerun"
 )
 
 // Value is a let or a setting with the value that it had in a run or cell.
@@ -65,7 +65,7 @@ type Run struct {
 	// SetsHorizon tells whether the file or the command line sets the horizon.
 	SetsHorizon bool
 	// Cutoff is set if the horizon decided a result.
-	Cutoff *horizon.Cutoff
+	Cutoff *rerun.Cutoff
 	// OwnOrder tells that the schedule leaves the order within a tick open, and only that of the file was played.
 	OwnOrder  bool
 	Lets      []Value // every let, in file order

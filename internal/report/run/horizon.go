@@ -1,12 +1,12 @@
 package run
 
 import (
-	"dlock/internal/horizon"
 	"dlock/internal/report/words"
+	"dlock/internal/rerun"
 )
 
 // Cutoff says that the horizon decided a result, and what a longer one changes. It returns "" for nil.
-func Cutoff(c *horizon.Cutoff, clients []string) string {
+func Cutoff(c *rerun.Cutoff, clients []string) string {
 	if c == nil {
 		return ""
 	}

@@ -1,8 +1,9 @@
-package horizon
+package rerun
 
 import (
 	"dlock/audit"
 	"dlock/engine"
+	"dlock/internal/horizon"
 )
 
 // Cutoff describes a horizon that ends a run before its story does.
@@ -19,20 +20,20 @@ type Cutoff struct {
 	Observed engine.Tick   // the tick of a claim, if renewals would have gone on until then
 }
 
-// Check reruns a schedule with a horizon that covers its story, and returns what that changes; nil if nothing.
-func Check(rec *engine.Record, rep *audit.Report, observed engine.Tick) *Cutoff {
+// CheckHorizon reruns a schedule with a horizon that covers its story, and returns what that changes; nil if nothing.
+func CheckHorizon(rec *engine.Record, rep *audit.Report, observed engine.Tick) *Cutoff {
 	p := rec.Program
-	if rec.Limit != engine.NoLimit || !Reached(rec) {
+	if rec.Limit != engine.NoLimit || !horizon.Reached(rec) {
 		return nil
 	}
-	c := &Cutoff{At: p.Settings.Horizon, Longer: Estimate(p, observed)}
+	c := &Cutoff{At: p.Settings.Horizon, Longer: horizon.Estimate(p, observed)}
 	if c.Longer <= c.At {
 		return nil
 	}
-	h, covered := Default(p, observed)
+	h, covered := horizon.Default(p, observed)
 	if c.Longer = min(c.Longer, h); c.Longer > c.At {
 		var long engine.Record
-		engine.NewMachine().Run(With(p, c.Longer), &long)
+		engine.NewMachine().Run(horizon.With(p, c.Longer), &long)
 		if long.Limit != engine.NoLimit {
 			covered = false
 		} else if c.compare(rec, rep, &long, observed) {
