@@ -47,6 +47,12 @@ func (s *Search) holes(into *futures, n int32, f walk.Fork) {
 		if path = path.next(); path == onePath {
 			return
 		}
+		// Millions of combinations can pass without a new state, which is where the search usually checks.
+		if s.branches%seenEvery == 0 && !s.known {
+			if s.err = s.stop(); s.err != nil {
+				return
+			}
+		}
 	}
 }
 

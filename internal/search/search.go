@@ -73,6 +73,8 @@ type Search struct {
 	known bool
 	cut   []int32 // states that were not worked out to their end when the search stopped
 
+	stopWitness func() error // like stop, for Smallest and Class
+
 	seed     maphash.Seed
 	table    []int32 // open addressing: node + 1
 	nodes    []node
@@ -98,6 +100,7 @@ func New(p *engine.Program, limit int) (*Search, error) {
 		limit = DefaultLimit
 	}
 	s := &Search{m: walk.New(), rec: &engine.Record{}, limit: limit, deepest: MaxDepth, seed: maphash.MakeSeed()}
+	s.CancelWitnesses(context.Background())
 	if err := s.Reset(p); err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"dlock/audit"
 	"dlock/engine"
@@ -17,8 +18,13 @@ import (
 // ErrStates says that a text is not what SaveStates wrote of the same family.
 var ErrStates = errors.New("the states do not belong to this search")
 
+// ErrOutdated is the ErrStates of intact states that another version of dlock saved. The search can start again without them.
+var ErrOutdated = errors.New("another version of dlock made them")
+
+const statesPrefix = "dlock states "
+
 // statesMagic begins what SaveStates writes; its number is that of the form of states and of what SaveStates makes of them.
-const statesMagic = "dlock states 3\n"
+const statesMagic = statesPrefix + "4\n"
 
 // maxStateText is how long a key or a text of saved states may be, in bytes.
 const maxStateText = 1 << 20
@@ -27,6 +33,10 @@ const maxStateText = 1 << 20
 // before it runs gives the same answer as one from the start, and does only what is left. It may be called while the search
 // runs, by what Keep names, and after it was stopped.
 func (s *Search) SaveStates(w io.Writer) error {
+	if s.saved != nil { // interrupted while loading them
+		_, err := w.Write(s.saved)
+		return err
+	}
 	z, err := gzip.NewWriterLevel(w, gzip.BestSpeed)
 	if err != nil {
 		return err
@@ -112,12 +122,16 @@ func (s *Search) goOn() (err error) {
 	saved := s.saved
 	s.saved = nil
 	if err := s.loadStates(saved); err != nil {
+		if errors.Is(err, s.stop()) {
+			s.saved = saved
+			return err
+		}
 		return fmt.Errorf("%w: %w", ErrStates, err)
 	}
 	s.mon = s.newMonitor()
 	for n := 0; n < len(s.nodes); n += 1 + len(s.nodes)/checkedStates {
 		if !s.holds(int32(n)) {
-			return fmt.Errorf("%w: another version of dlock made them", ErrStates)
+			return fmt.Errorf("%w: %w", ErrStates, ErrOutdated)
 		}
 	}
 	s.branches, s.resumed = 0, len(s.nodes)
@@ -144,7 +158,10 @@ func (s *Search) loadStates(saved []byte) error {
 		return err
 	}
 	r := &statesReader{r: bufio.NewReader(z)}
-	if r.text() != statesMagic || r.err != nil {
+	if magic := r.text(); magic != statesMagic {
+		if r.err == nil && strings.HasPrefix(magic, statesPrefix) {
+			return ErrOutdated
+		}
 		return errors.Join(errors.New("they have another form"), r.err)
 	}
 	values := make([]int32, 0, 64)
@@ -168,6 +185,11 @@ func (s *Search) loadStates(saved []byte) error {
 			return errors.New("one stands there twice")
 		}
 		n := s.add(at)
+		if len(s.nodes)%seenEvery == 0 {
+			if err := s.stop(); err != nil {
+				return err
+			}
+		}
 		last := engine.Tick(r.num())
 		outcomes, breaches = outcomes[:0], breaches[:0]
 		for k := r.num(); k > 0 && r.err == nil; k-- {

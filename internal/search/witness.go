@@ -1,6 +1,7 @@
 package search
 
 import (
+	"context"
 	"errors"
 	"math"
 	"slices"
@@ -71,13 +72,14 @@ type descent struct {
 	member  Member
 	broken  Laws
 	state   []byte  // the last one
-	chain   []link  // leads back to the values of the start
+	values  []int32 // its values, in terms of the start
 	who     []int32 // by place: the client that has it; nil while nobody was moved
 	futures futures // what becomes of one of its branches
 }
 
-// link is a state on the way: its values as the state before knew them, and who has which place in it.
-type link struct{ values, moved []int32 }
+// CancelWitnesses makes Smallest and Class return the context's error once it is done. It is separate from the context of Run
+// because an interrupted search still shows witnesses.
+func (s *Search) CancelWitnesses(ctx context.Context) { s.stopWitness = ctx.Err }
 
 func (s *Search) descent() *descent {
 	s.start()
@@ -105,6 +107,9 @@ func (d *descent) down(cost func(*futures) (Cost, bool)) (Member, error) {
 			least, _ = cost(&futures{outcomes: s.outcomes.get(nd.outcomes), breaches: s.breaches.get(nd.breaches)})
 		}
 		for branch := d.first(f); branch >= 0; {
+			if err := s.stopWitness(); err != nil {
+				return Member{}, err
+			}
 			far, next := d.take(f, branch, false)
 			d.futures = futures{tick: f.Tick, last: -1, outcomes: d.futures.outcomes[:0], breaches: d.futures.breaches[:0]}
 			s.walk(&d.futures, far)
@@ -133,22 +138,31 @@ func (d *descent) keep(f walk.Fork) {
 	s := d.s
 	if !s.known {
 		d.state = s.mon.save(s.m.Snapshot(d.state[:0], f.Tick, s.bound), s.m)
-		d.chain = append(d.chain, link{values: s.m.Slots(nil)})
+		d.keepValues()
 		return
 	}
 	d.state = s.mon.save(s.m.Canonical(d.state[:0], f.Tick, s.bound), s.m)
-	l := link{s.m.Slots(nil), s.m.Moved(nil)}
-	d.chain = append(d.chain, l)
-	if l.moved == nil {
+	d.keepValues()
+	moved := s.m.Moved(nil)
+	if moved == nil {
 		return
 	}
-	who := slices.Clone(l.moved)
-	for place, c := range l.moved {
+	who := slices.Clone(moved)
+	for place, c := range moved {
 		if d.who != nil {
 			who[place] = d.who[c]
 		}
 	}
 	d.who = who
+}
+
+// keepValues translates the values of the newest state at once, so that rebase costs the same at any depth.
+func (d *descent) keepValues() {
+	values := d.s.m.Slots(nil)
+	for i, v := range values {
+		values[i] = d.rebase(v)
+	}
+	d.values = values
 }
 
 // run does the work that leaves no choice, and gives the fork that it comes to.
@@ -225,9 +239,4 @@ func (d *descent) note(f walk.Fork, branch int) {
 }
 
 // rebase gives a value of the last state in terms of the start.
-func (d *descent) rebase(v int32) int32 {
-	for i := len(d.chain) - 1; i >= 0; i-- {
-		v = d.s.m.Rebase(v, d.chain[i].values, d.chain[i].moved)
-	}
-	return v
-}
+func (d *descent) rebase(v int32) int32 { return d.s.m.Rebase(v, d.values, d.who) }
