@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"dlock/dsl"
 )
@@ -42,6 +43,26 @@ func newFamily(holes []*dsl.Hole, ev *evaluator, r *room, faults *faultList) *Fa
 		f.holes = append(f.holes, out)
 	}
 	return f
+}
+
+// HasName reports whether name refers to the i-th hole. Besides its Name, a hole without a name of its own can be called by
+// its position: "line 12", or "line 12 (2)" for the second such hole of that line.
+func (f *Family) HasName(i int, name string) bool {
+	h := &f.holes[i]
+	generated := func(h *FamilyHole) bool { return strings.Contains(h.Name, " ") }
+	if !generated(h) || slices.ContainsFunc(f.holes, func(o FamilyHole) bool { return o.Name == name }) {
+		return h.Name == name
+	}
+	nth := 1
+	for k := range i {
+		if o := &f.holes[k]; o.Line == h.Line && generated(o) {
+			nth++
+		}
+	}
+	if nth == 1 {
+		return name == fmt.Sprintf("line %d", h.Line)
+	}
+	return name == fmt.Sprintf("line %d (%d)", h.Line, nth)
 }
 
 // holeValues computes the values of a hole, which stand once each.

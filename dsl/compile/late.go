@@ -126,7 +126,7 @@ func (p *Plan) findLate(split []string) {
 	number := map[int]int32{}
 	for h := range f.holes {
 		hole := &f.holes[h]
-		if !spoiled.has(h) && !slices.Contains(split, hole.Name) && hole.even() && len(f.late) < MaxLate {
+		if !spoiled.has(h) && !slices.ContainsFunc(split, func(name string) bool { return f.HasName(h, name) }) && hole.even() && len(f.late) < MaxLate {
 			hole.Late = true
 			f.late = append(f.late, h)
 			number[h] = int32(len(f.late))

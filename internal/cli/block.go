@@ -85,13 +85,3 @@ func cellFlags(b *dsl.Block) string {
 	}
 	return strings.Join(flags, " ")
 }
-
-// cutOff words an interrupt in the middle of the runs and cells of a file.
-func (p *progress) cutOff(s *source) error {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.total == 0 {
-		return failf(inconclusive, "%s: interrupted; nothing of this file is shown", shown(s.name))
-	}
-	return failf(inconclusive, "%s: interrupted after %d of %d runs and cells; nothing of this file is shown, since its counts would be wrong", shown(s.name), p.done, p.total)
-}

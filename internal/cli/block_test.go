@@ -1,14 +1,10 @@
 package cli
 
 import (
-	"context"
 	"errors"
 	"os"
 	"strings"
 	"testing"
-
-	"dlock/dsl"
-	"dlock/internal/study"
 )
 
 // blocks has one block of each kind. The sweep breaks its claims where p is more than 2.
@@ -145,26 +141,6 @@ func TestNamesOfNewScripts(t *testing.T) {
 		if code, _, err := invoke(t, "new", name); code != 0 {
 			t.Errorf("dlock new %s ends with %d: %s", name, code, err)
 		}
-	}
-}
-
-// An interrupted run or sweep says how far it came, and that and why it shows nothing.
-func TestInterruptedRunsShowNothing(t *testing.T) {
-	a := newApp(Streams{Out: &strings.Builder{}, Err: &strings.Builder{}, Env: os.LookupEnv})
-	ctx, cancel := context.WithCancel(context.Background())
-	cancel()
-	script, _ := dsl.Parse("f.dlk", []byte(blocks))
-	s := &source{name: "f.dlk", text: []byte(blocks), script: script}
-	const why = "f.dlk: interrupted; nothing of this file is shown"
-	_, err := a.study(ctx, s, nil, nil)
-	if err == nil || !strings.Contains(err.Error(), why) || !endsAs(err, inconclusive) {
-		t.Errorf("an interrupted run says %v", err)
-	}
-	if _, err = a.sweep(ctx, s, nil, "", study.Options{}); err == nil || !strings.Contains(err.Error(), why) || !endsAs(err, inconclusive) {
-		t.Errorf("an interrupted sweep says %v", err)
-	}
-	if err := (&progress{done: 3, total: 8}).cutOff(s); !strings.Contains(err.Error(), "after 3 of 8 runs and cells") {
-		t.Errorf("an interrupt in the middle says %v", err)
 	}
 }
 

@@ -90,12 +90,21 @@ func (a *app) compare(ctx context.Context, s *source, configurations []string, r
 	}
 	var runs []*study.Run
 	file := &study.File{Script: s.script}
-	for _, text := range configurations {
+	bar := a.progress("configurations")
+	defer bar.stop()
+	for i, text := range configurations {
 		name, over, err := configuration(s.script, base, text)
 		if err != nil {
 			return err
 		}
+		bar.at(int64(i), int64(len(configurations)))
 		got, err := a.study(ctx, s, over, name)
+		if err != nil && ctx.Err() != nil && i > 1 {
+			bar.stop()
+			a.partial(i, len(configurations), "configurations")
+			configurations = configurations[:i]
+			break
+		}
 		if err != nil || got == nil {
 			return err
 		}
@@ -109,6 +118,7 @@ func (a *app) compare(ctx context.Context, s *source, configurations []string, r
 		runs = append(runs, r)
 		file.Items = append(file.Items, study.Item{Run: r})
 	}
+	bar.stop()
 	switch format {
 	case "json":
 		return report.JSON(a.buffered, []*study.File{file})

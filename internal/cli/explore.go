@@ -114,7 +114,11 @@ func (a *app) explore(cmd *cobra.Command, args []string, f exploreFlags) error {
 	var sum tally
 	x.several = len(found) > 1
 	named := f.run == ""
-	for _, in := range found {
+	for i, in := range found {
+		if cmd.Context().Err() != nil && i > 0 {
+			a.partial(i, len(found), "files")
+			break
+		}
 		s := a.script(in.name)
 		if s == nil {
 			sum.errors++
@@ -229,6 +233,7 @@ func (a *app) exploreFile(ctx context.Context, s *source, x *exploration) ([]str
 		if n != "" {
 			opts.Runs = []string{n}
 		}
+		opts.Notice = a.notice
 		opts.Progressing = &study.Progress{}
 		if x.checkpoint != "" {
 			opts.Checkpoint = saver.now

@@ -140,7 +140,7 @@ func knownHoles(st *study.Study, blocks, split []string) error {
 		}
 	}
 	for _, n := range split {
-		if !slices.Contains(known, n) {
+		if !slices.ContainsFunc(blocks, func(b string) bool { return st.HasHole(b, n) }) {
 			return fmt.Errorf("no hole is called %q; the holes are %s", n, strings.Join(known, ", "))
 		}
 	}

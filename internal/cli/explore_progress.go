@@ -60,6 +60,9 @@ func searchProgress(p *study.Progress, elapsed time.Duration) string {
 	if n := p.States(); done == 0 && n > 0 {
 		s += fmt.Sprintf(" by %s states", study.Grouped(big.NewInt(n)))
 	}
+	if p.FindingWitnesses() {
+		return s + fmt.Sprintf(", finding the smallest, %s so far", elapsed.Round(time.Second))
+	}
 	if n := members - before; n > 0 && members < study.ManyMembers {
 		s += fmt.Sprintf(", %s a second", study.Grouped(big.NewInt(int64(float64(n)/elapsed.Seconds()))))
 	}

@@ -89,6 +89,11 @@ func (a *app) grade(ctx context.Context, key *grade.Key, all []answer) (*sheet.S
 	defer bar.stop()
 	for i, one := range all {
 		told, err := a.gradeOne(ctx, key, &one)
+		if errors.Is(err, context.Canceled) && i > 0 {
+			bar.stop()
+			a.partial(i, len(all), "answers")
+			break
+		}
 		if err != nil {
 			return nil, err
 		}

@@ -2,15 +2,20 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"runtime/debug"
+	"strings"
 	"sync"
 	"time"
+
+	"dlock/audit"
+	"dlock/internal/study"
 )
 
 const (
 	// patience is how long an interrupted command may take to end by itself.
-	patience = 300 * time.Millisecond
+	patience = 700 * time.Millisecond
 	// glance is how often an interrupted command is looked at.
 	glance = 20 * time.Millisecond
 )
@@ -56,6 +61,9 @@ func (h *attention) isHeld() bool {
 
 // finish runs a command to its end. It is false if an interrupt came and the command was left behind.
 func (a *app) finish(ctx context.Context, command func(context.Context) error) bool {
+	ctx, interrupt := context.WithCancel(ctx)
+	defer interrupt()
+	go a.guardMemory(ctx, interrupt)
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
@@ -105,4 +113,35 @@ func (a *app) searching(bar *progress) func(done, total int64) {
 		once.Do(func() { a.attention.hold() })
 		bar.at(done, total)
 	}
+}
+
+// cutOff returns the error for an interrupt among the runs and sweeps of a file. It sums up the sweep that was under way.
+func cutOff(s *source, err error) error {
+	var stopped *study.StoppedError
+	if !errors.As(err, &stopped) {
+		return failf(inconclusive, "%s: %s", shown(s.name), cutShort)
+	}
+	sw := stopped.Sweep
+	lines := []string{fmt.Sprintf("%s: interrupted; %d of %d cells were run, and the rest is not known", where(s.name, sw.Name), stopped.Done, sw.Cells)}
+	for l := range audit.NumLaws {
+		if n := sw.Broken[l]; n > 0 {
+			lines = append(lines, fmt.Sprintf("%s is broken in %d of them", l, n))
+		}
+	}
+	if sw.Limited > 0 {
+		lines = append(lines, fmt.Sprintf("a limit was reached in %d of them", sw.Limited))
+	}
+	if len(lines) == 1 && stopped.Done > 0 {
+		lines = append(lines, "none of them breaks a law")
+	}
+	for i := range sw.Claims {
+		lines = append(lines, fmt.Sprintf("the claim on line %d fails in %d of them", sw.Claims[i].Expect.Span.Start.Line, sw.Claims[i].Broken))
+	}
+	return failf(inconclusive, "%s", strings.Join(lines, "\n  "))
+}
+
+// partial reports an interrupt after done of total things, and keeps the command alive to print those.
+func (a *app) partial(done, total int, what string) {
+	a.attention.hold()
+	a.fail(failf(inconclusive, "interrupted; only %d of %d %s are shown", done, total, what))
 }

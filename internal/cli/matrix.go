@@ -223,6 +223,10 @@ func (a *app) matrix(ctx context.Context, found []input, columns [][]compile.Ove
 			switch {
 			case errors.As(err, &no):
 				useless[j] = fmt.Errorf("no schedule takes %s: %w", grid.Columns[j], no)
+			case errors.Is(err, context.Canceled) && i > 0:
+				bar.stop()
+				a.partial(i, len(rows), "runs")
+				return grid, nil
 			case err != nil:
 				return nil, err
 			default:

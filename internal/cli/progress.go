@@ -19,8 +19,6 @@ type progress struct {
 	what  string
 	next  time.Time
 	shown bool
-
-	done, total int64
 }
 
 func (a *app) progress(what string) *progress {
@@ -35,7 +33,6 @@ func (a *app) progress(what string) *progress {
 func (p *progress) at(done, total int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.done, p.total = done, total
 	if p.out == nil {
 		return
 	}
@@ -55,4 +52,13 @@ func (p *progress) stop() {
 		fmt.Fprint(p.out, "\r\x1b[K")
 		p.shown = false
 	}
+}
+
+// notice prints a line on standard error, in place of any progress line. It does not change the exit code.
+func (a *app) notice(text string) {
+	erase := ""
+	if isTerminal(a.errFile) {
+		erase = "\r\x1b[K"
+	}
+	fmt.Fprintf(a.err, "%sdlock: %s\n", erase, printable(text))
 }

@@ -104,8 +104,12 @@ func (a *app) run(ctx context.Context, found []input, over []compile.Override, r
 			only = []string{run}
 		}
 		named = true
+		a.flush() // an interrupt must not lose the files before this one
 		file, err := a.study(ctx, s, over, only)
 		if err != nil {
+			if ctx.Err() != nil && file != nil && len(file.Items) > 0 {
+				p.add(file)
+			}
 			return errors.Join(p.close(), err) // the files before this one are finished
 		}
 		if file == nil {
@@ -190,7 +194,7 @@ func (a *app) studyWith(ctx context.Context, s *source, over []compile.Override,
 	file, err := st.Do(ctx, o)
 	bar.stop()
 	if errors.Is(err, context.Canceled) {
-		return nil, bar.cutOff(s)
+		return file, cutOff(s, err) // with the blocks that are finished
 	}
 	return file, err
 }

@@ -39,14 +39,16 @@ func (l *cellList) add(c study.Cell) {
 	l.cells = append(l.cells, c)
 }
 
-// hand gives every sweep of a file its cells, which came in order.
-func (l *cellList) hand(file *study.File) {
+// hand gives every sweep of a file its cells, which came in order, and returns those that are left.
+func (l *cellList) hand(file *study.File) []study.Cell {
 	rest := l.cells
 	for _, it := range file.Items {
 		if it.Sweep != nil {
-			it.Sweep.Kept, rest = rest[:it.Sweep.Cells], rest[it.Sweep.Cells:]
+			n := min(int(it.Sweep.Cells), len(rest))
+			it.Sweep.Kept, rest = rest[:n], rest[n:]
 		}
 	}
+	return rest
 }
 
 func (a *app) sweepCommand() *cobra.Command {
@@ -99,6 +101,9 @@ For a claim that fails it prints the command that runs the first such cell. why,
 			file, err := a.sweep(ctx, s, axes, run, opts)
 			if len(list.cells) == maxListed && err != nil && cmd.Context().Err() == nil {
 				return fmt.Errorf("the sweep has more than the %d cells that --format %s lists; take fewer values, or --format text", maxListed, format)
+			}
+			if errors.Is(err, context.Canceled) && file != nil {
+				return errors.Join(a.printInterrupted(file, list, format, err), cutOff(s, err))
 			}
 			if err != nil || file == nil {
 				return err
@@ -157,7 +162,7 @@ func (a *app) sweep(ctx context.Context, s *source, axes []compile.AxisSpec, run
 			return nil, nil //nolint:nilnil // the diagnostics have been shown
 		}
 		if errors.Is(err, context.Canceled) {
-			return nil, bar.cutOff(s)
+			return &study.File{Script: s.script}, err
 		}
 		if err != nil {
 			return nil, err
@@ -179,11 +184,24 @@ func (a *app) sweep(ctx context.Context, s *source, axes []compile.AxisSpec, run
 	default:
 		opts.Runs = []string{run}
 	}
-	file, err := st.Do(ctx, opts)
-	if errors.Is(err, context.Canceled) {
-		return nil, bar.cutOff(s)
+	return st.Do(ctx, opts)
+}
+
+// printInterrupted prints the finished sweeps of a file. CSV has no totals, so it also lists the finished cells of the next one.
+func (a *app) printInterrupted(file *study.File, list *cellList, format string, cause error) error {
+	a.attention.hold()
+	if format == "csv" || format == "json" {
+		rest := list.hand(file)
+		var stopped *study.StoppedError
+		if format == "csv" && errors.As(cause, &stopped) {
+			stopped.Sweep.Kept = rest
+			file.Items = append(file.Items, study.Item{Sweep: stopped.Sweep})
+		}
 	}
-	return file, err
+	if len(file.Items) == 0 {
+		return nil
+	}
+	return a.printSweep(file, format)
 }
 
 // sweepable tells why --over cannot sweep the block of that name, where there is one that is no run.

@@ -68,13 +68,16 @@ func (st *Study) explore(ctx context.Context, p *compile.Plan, o Options) (*Expl
 	}
 	ex := &explorer{
 		st: st, plan: p, claims: claims, walk: walk, limit: o.Limit, most: o.Limit, kept: o.Checkpoint, progress: o.Progressing, states: o.Checkpoint != nil || o.PartOnly, until: o.Until,
-		total: &familyTally{done: make([]bool, fam.Slices())}, held: zeros(len(claims)),
+		total: &familyTally{done: make([]bool, fam.Slices())}, claimed: make([]bool, fam.Slices()), held: zeros(len(claims)),
 	}
 	if ex.limit <= 0 {
 		ex.limit, ex.most = search.DefaultLimit, MaxWalked
 	}
 	if ex.progress == nil {
 		ex.progress = &Progress{}
+	}
+	if ex.notice = o.Notice; ex.notice == nil {
+		ex.notice = func(string) {}
 	}
 	if err := ex.resumeAll(o.Parts); err != nil {
 		return nil, err
@@ -86,7 +89,7 @@ func (st *Study) explore(ctx context.Context, p *compile.Plan, o Options) (*Expl
 		}
 	}
 	for i := range fam.Slices() {
-		if !ex.total.done[i] && !o.MergeOnly && (o.Shards <= 1 || i%int64(o.Shards) == int64(o.Shard)) {
+		if !ex.total.done[i] && (!o.MergeOnly || ex.claimed[i] || ex.resliced) && (o.Shards <= 1 || i%int64(o.Shards) == int64(o.Shard)) {
 			ex.mine = append(ex.mine, i)
 		}
 	}
@@ -148,9 +151,10 @@ func (st *Study) answer(ctx context.Context, p *compile.Plan, ex *explorer, bare
 	t, held := ex.known()
 	e := st.sums(p, ex, false)
 	e.ShortHorizon = shortHorizon(p)
-	// Witnesses are looked for without the caller's context: the slices that hold them are done, and one takes no longer
-	// than it took before.
-	w := witnesses{st: st, plan: p, ex: ex, held: held, free: context.WithoutCancel(ctx)}
+	ex.progress.witnesses.Store(true)
+	grace, cancel := withGrace(ctx)
+	defer cancel()
+	w := witnesses{st: st, plan: p, ex: ex, held: held, free: grace}
 	for l := range audit.NumLaws {
 		if b := t.smallest[l]; b.Found && !bare {
 			wit, err := w.find(b, l,
@@ -183,6 +187,9 @@ func (st *Study) answer(ctx context.Context, p *compile.Plan, ex *explorer, bare
 	}
 	if err := e.judge(&w, bare); err != nil {
 		return nil, err
+	}
+	if w.cut && e.Stopped == "" {
+		e.Stopped, e.Halted = "interrupted", true
 	}
 	if e.Stopped == "" && !bare {
 		border, err := w.border(ctx)

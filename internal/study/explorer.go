@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 
 	"dlock/dsl/compile"
+	"dlock/engine"
 	"dlock/internal/search"
 )
 
@@ -27,6 +28,11 @@ type explorer struct {
 	kept     func(func() *Part) // told of every slice that is done, and now and then
 	states   bool               // parts are kept, with the states of a slice that is all there is to do
 	begun    *begun             // where such a slice goes on
+	claimed  []bool             // by slice: some part has it, though perhaps with an outdated result
+	resliced bool               // an old part has other slices, so a merge cannot tell which ones it covers
+	notice   func(string)
+
+	formerHorizon engine.Tick // cache of oldHorizon
 
 	mu      sync.Mutex
 	total   *familyTally
@@ -52,7 +58,7 @@ type found struct {
 // work does slices until there are none left, or one stops the search. A panic stops it too.
 func (e *explorer) work(ctx context.Context) {
 	s := newSlicer(e.plan, e.claims, e.walk, e.limit)
-	s.until = e.until
+	s.until, s.notice = e.until, e.notice
 	s.most, s.states, s.within, s.saved = e.most, &e.progress.states, &e.progress.within, e.begun
 	s.known = func(of func(*familyTally) best) best {
 		e.mu.Lock()
@@ -61,6 +67,9 @@ func (e *explorer) work(ctx context.Context) {
 	}
 	if e.kept != nil && len(e.mine) == 1 {
 		s.keep = func() { e.kept(func() *Part { return e.partWith(s.search) }) }
+	}
+	if len(e.mine) == 1 {
+		s.counted = func() { e.progress.witnesses.Store(true) }
 	}
 	fault := guarded(func() {
 		for {

@@ -64,7 +64,7 @@ func (e *Explore) judge(w *witnesses, bare bool) error {
 				break
 			}
 			f, err := e.counterexample(w, i)
-			if err != nil {
+			if err != nil && !w.interrupted(err) {
 				return err
 			}
 			if f != nil {
@@ -72,6 +72,10 @@ func (e *Explore) judge(w *witnesses, bare bool) error {
 			}
 		case out.OK:
 			v, err := samples.vacuous(c, i, want)
+			if w.interrupted(err) {
+				out.OK, out.Inconclusive = false, true
+				break
+			}
 			if err != nil {
 				return err
 			}
@@ -147,7 +151,7 @@ func (e *Explore) counterexample(w *witnesses, claim int) (*Failure, error) {
 	if least == nil {
 		return nil, nil //nolint:nilnil // the search was stopped
 	}
-	f := &Failure{At: least.Choices, Smallest: e.Stopped == ""}
+	f := &Failure{At: least.Choices, Smallest: e.Stopped == "" && !w.cut}
 	if c.expect.Kind == dsl.ClaimLaw && c.law == audit.DoubleBelief {
 		f.Run = least.Run
 	}

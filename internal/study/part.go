@@ -45,8 +45,9 @@ type begun struct {
 	from string
 }
 
-// partVersion is the version of the form of a Part.
-const partVersion = 2
+// partVersion is the version of a Part. It rises when the form changes, and when a correction changes what a search counts;
+// part_upgrade.go decides what to keep of older parts.
+const partVersion = 3
 
 // MaxPartSize is how long a part's text may be, in bytes; MaxStatesSize how much of it the states of a begun slice may be, before
 // they are written as text, 336 MiB. Of more states, some ten millions, none are kept.
@@ -86,7 +87,10 @@ func ReadParts(r io.Reader) ([]Part, error) {
 
 // check finds what no part can be, whatever it is of.
 func (p *Part) check() error {
-	if p.Kind != "explore-part" || p.Dlock != partVersion {
+	if p.Kind == "explore-part" && p.Dlock > partVersion {
+		return fmt.Errorf("%w: a newer version of dlock wrote it", ErrPart)
+	}
+	if p.Kind != "explore-part" || p.Dlock < oldestPartVersion {
 		return fmt.Errorf("%w: this version cannot read it as a part of an exploration", ErrPart)
 	}
 	if p.Sum != p.sum() {
@@ -221,40 +225,80 @@ func (e *overlapError) Unwrap() error { return ErrPart }
 
 // resume takes over what a part knows. Parts of other blocks of the same file are passed over.
 func (e *explorer) resume(p *Part) error {
-	if p.Source != e.st.fingerprint() || !slices.Equal(p.Settings, e.st.overrides) {
+	if p.Source != e.st.fingerprint() || !slices.Equal(e.st.currentSettings(p.Settings), e.st.currentSettings(e.st.overrides)) {
 		return fmt.Errorf("%w: it was made from another text or with other settings (--set, --split)", ErrPart)
 	}
 	if p.Block != e.plan.Name {
 		return nil
 	}
-	t := &familyTally{walked: p.Walked, counted: p.Counted}
 	counted := 0
 	if e.walk {
 		counted = len(e.held)
 	}
-	switch {
-	case p.Slices != int64(len(e.total.done)):
+	old := p.Dlock < partVersion
+	switch resliced := p.Slices != int64(len(e.total.done)); {
+	case resliced && old:
+		e.recompute(p, "it divided this family into other slices")
+		e.resliced = true
+		return nil
+	case resliced:
 		return fmt.Errorf("%w: its slices are not this file's", ErrPart)
 	case len(p.Held) != counted:
 		return fmt.Errorf("%w: one of them walks every member (--brute), the other counts", ErrPart)
 	}
+	if err := e.claim(p); err != nil {
+		return err
+	}
+	if old {
+		p = p.withCurrentLaws()
+		if reason := e.outdated(p); reason != "" {
+			e.recompute(p, reason)
+			return nil
+		}
+	}
+	e.adopt(p)
+	return nil
+}
+
+// claim checks that the slices of a part exist and are in no other part.
+func (e *explorer) claim(p *Part) error {
 	for _, d := range p.Done {
 		if d[0] < 0 || d[0] >= d[1] || d[1] > p.Slices {
 			return fmt.Errorf("%w: it names slices that do not exist", ErrPart)
 		}
 		for i := d[0]; i < d[1]; i++ {
-			if e.total.done[i] {
+			if e.claimed[i] {
 				return &overlapError{i}
 			}
-			e.total.finish(i)
+			e.claimed[i] = true
 		}
+	}
+	if b := p.Begun; b != nil && (b.Slice < 0 || b.Slice >= p.Slices || e.claimed[b.Slice] || len(b.States) == 0) {
+		return fmt.Errorf("%w: it has begun a slice that cannot exist", ErrPart)
+	}
+	return nil
+}
+
+// finished yields the slices that a checked part has results of.
+func (p *Part) finished(yield func(int64) bool) {
+	for _, d := range p.Done {
+		for i := d[0]; i < d[1]; i++ {
+			if !yield(i) {
+				return
+			}
+		}
+	}
+}
+
+// adopt adds the results of a checked part.
+func (e *explorer) adopt(p *Part) {
+	for i := range p.finished {
+		e.total.finish(i)
 	}
 	if b := p.Begun; b != nil {
-		if b.Slice < 0 || b.Slice >= p.Slices || e.total.done[b.Slice] || len(b.States) == 0 {
-			return fmt.Errorf("%w: it has begun a slice that cannot exist", ErrPart)
-		}
 		e.begun = &begun{b.Slice, b.States, p.From}
 	}
+	t := &familyTally{walked: p.Walked, counted: p.Counted}
 	for _, c := range p.Classes {
 		k := t.class(c.Broken, c.Final)
 		k.Members.Add(k.Members, c.Members)
@@ -267,5 +311,4 @@ func (e *explorer) resume(p *Part) error {
 	for i, n := range p.Held {
 		e.held[i].Add(e.held[i], n)
 	}
-	return nil
 }

@@ -94,7 +94,7 @@ func TestPartsFromOutside(t *testing.T) {
 		"cut off":                 good[:len(good)/2],
 		"twice":                   good + good,
 		"another kind":            change("explore-part", "report"),
-		"another version":         change(`"dlock":2`, `"dlock":3`),
+		"another version":         change(`"dlock":3`, `"dlock":4`),
 		"other settings":          change(`"settings":null`, `"settings":["stall=3"]`),
 		"other slices":            change(`"slices":2`, `"slices":3`),
 		"too many slices":         change(`"done":[[0,2]]`, `"done":[[0,9223372036854775807]]`),

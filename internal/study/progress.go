@@ -10,6 +10,7 @@ import (
 type Progress struct {
 	slices, total, members atomic.Int64
 	states, within         atomic.Int64
+	witnesses              atomic.Bool
 	resumed                [2]atomic.Int64 // slices and members that were known before
 }
 
@@ -27,11 +28,15 @@ func (p *Progress) Done() (slices, total, members int64) {
 // States gives how many states were kept so far while counting, in steps of about a thousand.
 func (p *Progress) States() int64 { return p.states.Load() }
 
+// FindingWitnesses reports whether counting is over and the smallest members are being looked for.
+func (p *Progress) FindingWitnesses() bool { return p.witnesses.Load() }
+
 func (p *Progress) start(t *familyTally, slices int64) {
 	p.slices.Store(t.nDone)
 	p.total.Store(slices)
 	p.members.Store(0)
 	p.states.Store(0)
+	p.witnesses.Store(false)
 	for i := range t.classes {
 		p.add(t.classes[i].Members)
 	}

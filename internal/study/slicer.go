@@ -17,22 +17,24 @@ import (
 
 // slicer answers the slices of a family one after the other; use one for each goroutine.
 type slicer struct {
-	plan   *compile.Plan
-	fam    *compile.Family
-	binder *compile.Binder
-	claims []statement
-	walk   bool        // every member has to be walked: a claim looks at more than laws and final values
-	limit  int64       // of states
-	most   int64       // of members that are walked
-	until  search.Laws // a member that breaks one of these is enough
-	choice []int64
-	held   []*big.Int // what walking a slice found, by claim: members in which it holds
-	search *search.Search
-	states *atomic.Int64                      // told of the states that are kept
-	within *atomic.Int64                      // told of the members that are decided in slices that are not done
-	known  func(func(*familyTally) best) best // asks what is known of the other slices
-	saved  *begun                             // what is known of a slice before it is counted
-	keep   func()                             // called now and then while a slice is counted
+	plan    *compile.Plan
+	fam     *compile.Family
+	binder  *compile.Binder
+	claims  []statement
+	walk    bool        // every member has to be walked: a claim looks at more than laws and final values
+	limit   int64       // of states
+	most    int64       // of members that are walked
+	until   search.Laws // a member that breaks one of these is enough
+	choice  []int64
+	held    []*big.Int // what walking a slice found, by claim: members in which it holds
+	search  *search.Search
+	states  *atomic.Int64                      // told of the states that are kept
+	within  *atomic.Int64                      // told of the members that are decided in slices that are not done
+	known   func(func(*familyTally) best) best // asks what is known of the other slices
+	saved   *begun                             // what is known of a slice before it is counted
+	keep    func()                             // called now and then while a slice is counted
+	notice  func(string)                       // told if saved cannot be used
+	counted func()                             // called between counting a slice and finding its witnesses
 }
 
 func newSlicer(p *compile.Plan, claims []statement, walk bool, limit int64) *slicer {
@@ -76,7 +78,13 @@ func (s *slicer) count(ctx context.Context, i int64) (*familyTally, error) {
 			s.search.LoadStates(s.saved.States)
 		}
 		var r *search.Result
-		if r, err = s.search.Run(ctx); r != nil {
+		if r, err = s.run(ctx, prog); r != nil {
+			if s.counted != nil {
+				s.counted()
+			}
+			grace, cancel := withGrace(ctx)
+			defer cancel()
+			s.search.CancelWitnesses(grace)
 			var lost error
 			if t, lost = s.tally(r, i); lost != nil {
 				return nil, lost
@@ -92,6 +100,19 @@ func (s *slicer) count(ctx context.Context, i int64) (*familyTally, error) {
 	return t, err
 }
 
+// run runs the search, from the start if its saved states are outdated.
+func (s *slicer) run(ctx context.Context, prog *engine.Program) (*search.Result, error) {
+	r, err := s.search.Run(ctx)
+	if !errors.Is(err, search.ErrOutdated) {
+		return r, err
+	}
+	s.notice(s.saved.from + ": another version of dlock saved the states of the unfinished slice; that slice starts again")
+	if err := s.search.Reset(prog); err != nil {
+		return nil, err
+	}
+	return s.search.Run(ctx)
+}
+
 // tally puts together what a search gave.
 func (s *slicer) tally(r *search.Result, slice int64) (*familyTally, error) {
 	t := &familyTally{counted: true, states: int64(r.States), branches: int64(r.Branches)}
@@ -103,10 +124,24 @@ func (s *slicer) tally(r *search.Result, slice int64) (*familyTally, error) {
 			return b, nil
 		}
 		m, err := member()
+		if errors.Is(err, context.Canceled) {
+			return b, nil // the counts stand, and a resumed search finds the member again
+		}
 		if err == nil {
 			b.At = s.placeOf(m)
 		}
 		return b, err
+	}
+	// Laws come first: after an interrupt there may be no time for all witnesses.
+	for l := range audit.NumLaws {
+		if !r.Broken.Has(l) {
+			continue
+		}
+		known := s.known(func(t *familyTally) best { return t.smallest[l] })
+		var err error
+		if t.smallest[l], err = find(r.Smallest[l], &known, func() (search.Member, error) { return s.search.Smallest(l) }); err != nil {
+			return nil, err
+		}
 	}
 	for _, c := range r.Classes {
 		k := t.class(c.Broken, c.Final)
@@ -119,16 +154,6 @@ func (s *slicer) tally(r *search.Result, slice int64) (*familyTally, error) {
 		})
 		var err error
 		if k.Best, err = find(c.Cost, &known, func() (search.Member, error) { return s.search.Class(c) }); err != nil {
-			return nil, err
-		}
-	}
-	for l := range audit.NumLaws {
-		if !r.Broken.Has(l) {
-			continue
-		}
-		known := s.known(func(t *familyTally) best { return t.smallest[l] })
-		var err error
-		if t.smallest[l], err = find(r.Smallest[l], &known, func() (search.Member, error) { return s.search.Smallest(l) }); err != nil {
 			return nil, err
 		}
 	}

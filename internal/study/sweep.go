@@ -28,6 +28,8 @@ type sweeper struct {
 	kept     []Cell       // all of them, or none
 	said     [][]bool     // by claim and cell, whether what it says is so; nil where nobody asks
 	progress *progress
+	maxWork  int64
+	stop     context.CancelCauseFunc
 }
 
 // sweep computes every cell. Which worker does which cell changes nothing: counts add up in any order, and what names
@@ -35,7 +37,7 @@ type sweeper struct {
 func sweep(ctx context.Context, p *compile.Plan, o Options, keep bool, progress *progress) (*Sweep, error) {
 	s := &Sweep{Name: p.Name, Line: p.Line, Axes: axesOf(p), Clients: p.Clients(), Cells: p.Cells, Beside: audit.Beside(p.Outline())}
 	jobs := int64(max(o.Jobs, 1))
-	sw := &sweeper{plan: p, claims: statements(p), progress: progress}
+	sw := &sweeper{plan: p, claims: statements(p), progress: progress, maxWork: o.MaxWork}
 	sw.said = noted(p, sw.claims, keep)
 	sw.chunk = min(max(p.Cells/(jobs*chunksPerJob), 1), maxChunk)
 	jobs = min(jobs, (p.Cells+sw.chunk-1)/sw.chunk)
@@ -59,6 +61,7 @@ func sweep(ctx context.Context, p *compile.Plan, o Options, keep bool, progress 
 	// A worker that panics stops the others, which may be waiting for the chunk that it had.
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
+	sw.stop = stop
 	var wg sync.WaitGroup
 	for _, w := range workers {
 		wg.Go(func() {
@@ -68,12 +71,12 @@ func sweep(ctx context.Context, p *compile.Plan, o Options, keep bool, progress 
 		})
 	}
 	wg.Wait()
-	if ctx.Err() != nil {
-		return nil, context.Cause(ctx)
-	}
 	total := workers[0].tally
 	for _, w := range workers[1:] {
 		total.merge(&w.tally)
+	}
+	if ctx.Err() != nil {
+		return nil, sw.stopped(s, &total, o.Each, context.Cause(ctx))
 	}
 	if total.fault != nil {
 		return nil, &ScriptError{total.fault}
@@ -154,6 +157,7 @@ func axesOf(p *compile.Plan) []Axis {
 type tally struct {
 	broken    [audit.NumLaws]int64
 	slices    [][][audit.NumLaws]int64 // by axis and value; nil for an axis that is too long
+	done      int64
 	clean     int64
 	unbroken  int64
 	limited   int64
@@ -185,6 +189,7 @@ func (t *tally) merge(o *tally) {
 			}
 		}
 	}
+	t.done += o.done
 	t.clean += o.clean
 	t.unbroken += o.unbroken
 	if o.limited > 0 && (t.limited == 0 || o.limitedAt < t.limitedAt) {
@@ -260,6 +265,7 @@ func (s *stream) put(chunk int64, cells []Cell) {
 type progress struct {
 	mu          sync.Mutex
 	done, total int64
+	work        atomic.Int64 // of all sweeps, where there is a limit
 	tell        func(done, total int64)
 }
 

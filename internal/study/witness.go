@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/big"
 	"slices"
+	"time"
 
 	"dlock/audit"
 	"dlock/dsl"
@@ -35,12 +36,31 @@ type witnesses struct {
 	held []*big.Int      // by claim, where members were walked
 	free context.Context //nolint:containedctx // it lives as long as one answer is put together
 
+	cut bool // an interrupt left a witness or a claim unfinished
+
 	slice   int64
 	counted *slicer        // of the slice that was counted again
 	cells   *search.Search // of one cell of the border after the other
 }
 
 var errFound = errors.New("found")
+
+// gracePeriod is how long each of the two stages after an interrupted search may take: locating witnesses, and replaying them.
+const gracePeriod = 300 * time.Millisecond
+
+// withGrace returns a context that is cancelled one gracePeriod after ctx.
+func withGrace(ctx context.Context) (context.Context, context.CancelFunc) {
+	grace, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	stop := context.AfterFunc(ctx, func() { time.AfterFunc(gracePeriod, cancel) })
+	return grace, func() { stop(); cancel() }
+}
+
+// interrupted reports whether err is the end of the grace period, and records that the answer is incomplete.
+func (w *witnesses) interrupted(err error) bool {
+	is := errors.Is(err, context.Canceled)
+	w.cut = w.cut || is
+	return is
+}
 
 // find gives the smallest member of a slice: the one that was found with it, or else it is looked for again, by counting or
 // walking the slice. With a law, what it breaks, it is written down too. It is nil if the slice was stopped, and the member cannot
@@ -49,14 +69,18 @@ func (w *witnesses) find(b best, law audit.Law, down func(*search.Search) (searc
 	fits func(rep *audit.Report, final string) bool, costs func(rep *audit.Report, horizon engine.Tick) bool,
 ) (*Witness, error) {
 	s := newSlicer(w.plan, nil, false, anyNumber) // it was within the limit when it was counted
-	at, err := b.At, error(nil)
+	at, err := b.At, w.free.Err()
 	switch {
+	case err != nil:
 	case at != nil && !s.has(b.Slice, at):
 		err = fmt.Errorf("%w: a smallest member is not in its slice", ErrPart)
 	case at == nil && w.ex.stopped(b.Slice):
 		return nil, nil //nolint:nilnil // as it says
 	case at == nil:
 		at, err = w.again(s, b, down, fits, costs)
+	}
+	if w.interrupted(err) {
+		return nil, nil //nolint:nilnil // the counts are shown without it
 	}
 	if err != nil {
 		return nil, err
@@ -86,6 +110,7 @@ func (w *witnesses) again(s *slicer, b best, down func(*search.Search) (search.M
 		err = w.count(b.Slice)
 	}
 	if err == nil {
+		w.counted.search.CancelWitnesses(w.free)
 		m, err := down(w.counted.search)
 		if err != nil {
 			return nil, fmt.Errorf("%w: %w", ErrPart, err)

@@ -59,18 +59,41 @@ func (w *worker) work(ctx context.Context, out *stream) {
 		if cells != nil {
 			w.furnish(cells)
 		}
-		for i := lo; i < hi; i++ {
+		done := w.doChunk(ctx, lo, hi, cells)
+		if cells != nil {
+			clear(cells[done:])
+		}
+		if out != nil {
+			out.put(c, cells[:done])
+		}
+	}
+}
+
+// reportEvery is after how much work, a few milliseconds, a worker reports progress and checks for an interrupt.
+const reportEvery = 20_000
+
+// doChunk computes the cells from lo to hi, into cells unless that is nil, and returns how many it finished.
+func (w *worker) doChunk(ctx context.Context, lo, hi int64, cells []Cell) int64 {
+	i := lo
+	for i < hi && ctx.Err() == nil {
+		from, work := i, int64(0)
+		for ; i < hi && work < reportEvery; i++ {
 			var into *Cell
 			if cells != nil {
 				into = &cells[i-lo]
 			}
 			w.do(i, into)
+			if w.tally.fault == nil {
+				work += workOf(&w.rec)
+			}
 		}
-		if out != nil {
-			out.put(c, cells)
+		w.progress.add(i - from)
+		if w.maxWork > 0 && w.progress.work.Add(work) > w.maxWork {
+			w.stop(ErrWork)
 		}
-		w.progress.add(hi - lo)
 	}
+	w.tally.done += i - lo
+	return i - lo
 }
 
 // furnish gives the cells of a chunk their lists, out of one piece each.
