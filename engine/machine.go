@@ -2,7 +2,10 @@ package engine
 
 // Machine runs one program at a time. It keeps its memory from run to run, so that the cells of a sweep allocate nothing
 // once it is warm. Use it from one goroutine.
-type Machine struct{ world World }
+type Machine struct {
+	world World
+	deprecatedWalk
+}
 
 // NewMachine makes a machine without a program.
 func NewMachine() *Machine { return &Machine{} }

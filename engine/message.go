@@ -141,6 +141,9 @@ func (w *World) arrive(id, sv int32, heard Tick, saw int32) {
 	case Connect, Keepalive, Disconnect:
 		a = w.sessionAt(o, sv)
 	}
+	if o.Verb != Acquire && a.Yes {
+		w.rec.Asks[o.Index].Yes++
+	}
 	if o.Verb != Acquire && w.Replies {
 		a.Reply = int32(len(w.rec.Replies))
 		w.rec.Replies = append(w.rec.Replies, Reply{Ask: o.Index, Server: sv, Outcome: outcomeOf(o.Verb, a.Yes, a.Taken), Applied: w.Now, Heard: Forever})
@@ -213,6 +216,8 @@ func (w *World) hearServer(id int32, a *Answer) {
 	o.Yes++
 	if o.Attempt != None {
 		w.rec.Attempts[o.Attempt].HeardYes = o.Yes
+	} else {
+		w.rec.Asks[o.Index].Heard = o.Yes
 	}
 	token := a.Token
 	if o.Number != 0 {

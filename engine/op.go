@@ -137,6 +137,9 @@ func (w *World) ask(o Op) {
 			w.arrive(id, sv, heard, w.saw(op, sv))
 		}
 	})
+	if o.Verb != Acquire {
+		w.rec.Asks[o.Index].Asked = w.Ops[id].Asked
+	}
 	if o.Wait {
 		w.pass(o.Lock)
 		w.Ops[id].Looks = false

@@ -345,6 +345,11 @@ type Ask struct {
 	Outcome Outcome
 	Token   int64 // renew with recreate: the new token, else 0
 	Session int32 // of what is asked about a session, which is about no lock
+
+	// How many servers were asked, how many did as asked, and how many of those were heard.
+	//
+	// Deprecated: Use Record.Replies.
+	Asked, Yes, Heard int32
 }
 
 // Reply is one server's part in one Ask.
