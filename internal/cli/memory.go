@@ -17,7 +17,7 @@ const (
 	memoryPoll = 25 * time.Millisecond
 	// Percentages of the available memory: the collector works harder from the first, and the command is stopped at the second,
 	// which leaves room to print and save its results.
-	memoryTight, memoryFull = 60, 75
+	memoryTight, memoryFull = 50, 66
 )
 
 // guardMemory interrupts a command before the system kills it. The work limits keep results the same on every machine, but a
@@ -25,7 +25,7 @@ const (
 func (a *app) guardMemory(ctx context.Context, interrupt func()) {
 	poll := time.NewTicker(memoryPoll)
 	defer poll.Stop()
-	var available int64
+	var available, measuredAt int64
 	for {
 		select {
 		case <-ctx.Done():
@@ -35,8 +35,8 @@ func (a *app) guardMemory(ctx context.Context, interrupt func()) {
 		use := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
 		metrics.Read(use)
 		mapped, released := int64(use[0].Value.Uint64()), int64(use[1].Value.Uint64())
-		if available == 0 {
-			available = availableMemory(os.DirFS("/"), mapped)
+		if mapped > measuredAt { // new threads take address space too, so one measurement is not enough
+			available, measuredAt = availableMemory(os.DirFS("/"), mapped), mapped
 			debug.SetMemoryLimit(min(debug.SetMemoryLimit(-1), available/100*memoryTight))
 		}
 		if mapped-released > available/100*memoryFull {
