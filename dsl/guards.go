@@ -75,6 +75,7 @@ func (c *checker) guard(s *Step, g *guard) {
 		s.Before = c.time(g.Before)
 	case slices.Contains(GuardWords(), g.Word.Text):
 		s.Guards = append(s.Guards, g.Word.Text)
+		s.fillDeprecated()
 		for i := range guardRules {
 			if r := &guardRules[i]; r.word == g.Word.Text && s.Verb.Writes() && !s.Verb.Guards(r.word) {
 				c.fault(CodeMisfitSuffix, c.f.wordSpan(g.Word), quote("guard "+r.word)+" does not belong to "+quote(string(s.Verb)), r.why, r.instead)

@@ -278,6 +278,12 @@ type Step struct {
 	FromRes             bool          // cut, heal: the resource
 
 	Outcomes []*Outcome // blocks, in file order
+
+	// Deprecated: Use Guards.
+	Version, Lock bool
+	// Deprecated: Use Stop.
+	ClockEnd bool
+	parsed   deprecatedFlags
 }
 
 // Persists tells whether an acquire goes on until it is granted, by asking again or in a queue.

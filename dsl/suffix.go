@@ -269,6 +269,7 @@ func (c *checker) item(s *Step, it *item) {
 		s.Until = c.time(it.Until)
 	case it.Stop != "":
 		s.Stop = s.Verb == Clock || s.Verb == Keepalive
+		s.fillDeprecated()
 	case it.Frozen != "" && s.Actor.Client != "":
 		c.fault(CodeMisfitSuffix, c.f.span(it.Pos, it.EndPos), "`frozen` does not belong to a client's crash", "It says that a server's clock stands while the server is down.", "leave it out; a client is down until its `restart`")
 	case it.Lose != "" && s.Actor.Client != "":

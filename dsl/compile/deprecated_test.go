@@ -10,11 +10,12 @@ import (
 	"dlock/engine"
 )
 
-// These tests use only the API of the first release.
-
-func firstProgram(t *testing.T, text string) *engine.Program {
+func firstProgram(t *testing.T, text string, edits ...func(steps []*dsl.Step)) *engine.Program {
 	t.Helper()
 	script, ds := dsl.Parse("old.dlk", []byte(text))
+	for _, edit := range edits {
+		edit(script.Steps)
+	}
 	unit, more := compile.Compile(script, nil)
 	if unit == nil {
 		t.Fatal(ds, more)
@@ -67,5 +68,18 @@ func TestDeprecatedAskCounts(t *testing.T) {
 		if a := rec.Asks[i]; [3]int32{a.Asked, a.Yes, a.Heard} != want {
 			t.Errorf("%+v, want %v", a, want)
 		}
+	}
+}
+
+func TestDeprecatedStepFields(t *testing.T) {
+	const text = "at 0 A append \"a\" guard version\nat 1 A write \"b\" guard lock\nat 2 s1 clock stop\n"
+	p := firstProgram(t, text, func(s []*dsl.Step) {
+		if !s[0].Version || s[0].Lock || !s[1].Lock || !s[2].ClockEnd {
+			t.Error("the parser does not fill in the fields")
+		}
+		s[0].Version, s[0].Lock, s[1].Guards, s[2].ClockEnd = false, true, nil, false
+	})
+	if p.Steps[0].Guards != engine.GuardLock || p.Steps[1].Guards != 0 || p.Steps[2].ClockStop {
+		t.Errorf("changes to old or new fields are ignored: %+v", p.Steps)
 	}
 }

@@ -169,7 +169,7 @@ func (sh *shaper) step(s *dsl.Step, i, client int32) {
 	out := engine.Step{
 		Line: int32(s.Row), Verb: verb, Client: client,
 		TTL: engine.Forever, RetryUntil: engine.Forever, PauseFor: engine.Tick(engine.None), Owner: engine.None, Text: engine.None,
-		Recreate: s.Recreate, Resource: s.FromRes, ClockStop: s.Stop,
+		Recreate: s.Recreate, Resource: s.FromRes, ClockStop: s.Stops(),
 	}
 	switch s.When.Kind {
 	case dsl.At:
@@ -254,7 +254,7 @@ func (sh *shaper) step(s *dsl.Step, i, client int32) {
 		out.If = engine.CondValid
 	}
 	for _, g := range engine.Guards() {
-		if slices.Contains(s.Guards, g.String()) {
+		if s.HasGuard(g.String()) {
 			out.Guards |= g
 		}
 	}

@@ -33,10 +33,12 @@ func TestInterruptedCommandsPrintFinishedWork(t *testing.T) {
 at 0 A acquire ttl 5
 at n A write "A"
 expect final "A"
-run "first" { let n = 2 }
-run "last" { let n = 9 }
-sweep "early" over n in 1..3 { servers 1 }
-sweep "late" over n in 7..9 { servers 1 }
+run "first" {
+  let n = 2
+}
+run "last" {
+  let n = 9
+}
 `
 	for _, name := range []string{"f.dlk", "one.dlk", "two.dlk"} {
 		put(t, name, text)

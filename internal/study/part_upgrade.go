@@ -91,9 +91,6 @@ func (p *Part) withCurrentLaws() *Part {
 
 // recompute announces that the work in an old part is done again.
 func (e *explorer) recompute(p *Part, reason string) {
-	if len(p.Done) == 0 && p.Begun == nil {
-		return
-	}
 	where := p.From
 	if p.Block != "" {
 		where += fmt.Sprintf(", %q", p.Block)

@@ -59,6 +59,10 @@ type Options struct {
 	Checkpoint func(part func() *Part)
 	// Each, if set, is called with every cell in order, from one goroutine at a time, also when a sweep keeps none.
 	Each func(Cell)
+	// MaxWork bounds the steps, events and requests of all cells together; beyond it the error is ErrWork. 0 is no limit.
+	MaxWork int64
+	// Notice, if set, is told when work in Parts cannot be reused.
+	Notice func(string)
 }
 
 // New compiles a checked script with overrides from the command line and checks the values of every run and of every cell.
@@ -199,7 +203,7 @@ func (st *Study) pick(names []string) ([]*compile.Plan, error) {
 }
 
 // Do computes the runs and sweeps. The result is the same whatever the number of jobs. It ends early with the context's
-// error, or with a *NoRunError.
+// error and the blocks that are finished, or with a *NoRunError.
 func (st *Study) Do(ctx context.Context, o Options) (*File, error) {
 	plans, err := st.pick(o.Runs)
 	if err != nil {
@@ -210,7 +214,7 @@ func (st *Study) Do(ctx context.Context, o Options) (*File, error) {
 	kept, entries := int64(0), 0
 	for _, p := range plans {
 		if err := ctx.Err(); err != nil && p.Kind != dsl.ExploreBlock { // an interrupted search has an answer too
-			return nil, err
+			return f, err
 		}
 		if p.Kind == dsl.SweepBlock && !(o.RunsOnly && alone(p)) {
 			keep := p.Cells <= MaxKeptCells && kept+p.Cells <= maxKeptInAll
@@ -219,7 +223,7 @@ func (st *Study) Do(ctx context.Context, o Options) (*File, error) {
 			}
 			s, err := sweep(ctx, p, o, keep, progress)
 			if err != nil {
-				return nil, err
+				return f, err
 			}
 			for i := range s.Claims {
 				if c := &s.Claims[i]; len(c.Cells) > 0 {

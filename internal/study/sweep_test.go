@@ -205,7 +205,7 @@ func TestCancel(t *testing.T) {
 			o.Each = func(Cell) {}
 		}
 		f, err := st.Do(ctx, o)
-		if f != nil || !errors.Is(err, context.Canceled) {
+		if len(f.Items) > 0 || !errors.Is(err, context.Canceled) {
 			t.Errorf("the result is %v, %v", f, err)
 		}
 		cancel()
