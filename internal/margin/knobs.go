@@ -85,7 +85,11 @@ func (s *scan) settingKnobs() {
 		}
 		for _, v := range s.out.Settings {
 			if v.Name == name && v.Word == "" {
-				s.knobs = append(s.knobs, &Knob{Name: name, Setting: true, Line: set.Span.Start.Line, Value: engine.Tick(v.N)})
+				k := &Knob{Name: name, Setting: true, Line: set.Span.Start.Line, Value: engine.Tick(v.N)}
+				if s.lets[name] != nil { // an override would move the let
+					k.exprs = []*dsl.Expr{&set.Value.Expr}
+				}
+				s.knobs = append(s.knobs, k)
 			}
 		}
 	}

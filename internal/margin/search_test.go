@@ -9,6 +9,7 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
+	"dlock/internal/effort"
 )
 
 func firstRun(t *testing.T, text string, o Options) *Run {
@@ -61,6 +62,7 @@ func TestExactBoundaries(t *testing.T) {
 
 // On a schedule that is still small enough to try every shift, sampling finds the closest flip of each number and verdict.
 func TestSamplingAgreesWithEveryShift(t *testing.T) {
+	effort.Slow(t, "it tries 50,000 shifts")
 	t.Parallel()
 	const text = "servers 1\nat 3 A acquire ttl 503\nat 41 A read\nat 1201 A append \"A\"\n" +
 		"at 811 B acquire ttl 499 retry every 50 {\n+2 read\n+9 append \"B\"\n+14 release\n}\n"

@@ -187,7 +187,8 @@ func behindHole(t []dsl.Token, i int) int {
 func (f *finder) settings(s *dsl.Statement) {
 	t := s.Tokens
 	for i := range t {
-		if i > 0 && t[0].Text != "lock" || i+1 == len(t) || t[i+1].Text == "any" {
+		placed := i == 0 || t[0].Text == "lock" && i > 1 // a lock may be called as a setting is
+		if !placed || i+1 == len(t) || t[i+1].Text == "any" {
 			continue
 		}
 		to := i + 2

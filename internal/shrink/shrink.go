@@ -259,11 +259,11 @@ func notSchedule(n *node) bool {
 	return w == "expect" || w == "ask" || w == "where" || w == "ties"
 }
 
-// name gives what a let or a setting is called, "" for another statement.
+// name returns what a statement defines: "let NAME", the name of a setting, or "". A let may be called as a setting is.
 func (n *node) name() string {
 	switch w := n.word(0); {
 	case w == "let":
-		return n.word(1)
+		return "let " + n.word(1)
 	case slices.Contains(dsl.SettingNames(), w):
 		return w
 	}
@@ -271,17 +271,18 @@ func (n *node) name() string {
 }
 
 func (d *doc) override(script *dsl.Script, o compile.Override) {
-	setting := slices.Contains(dsl.SettingNames(), o.Name)
+	shadowed := slices.ContainsFunc(d.list, func(n *node) bool { return (n.word(0) == "let" || n.word(0) == "maybe") && n.word(1) == o.Name })
+	setting := !shadowed && slices.Contains(dsl.SettingNames(), o.Name)
 	value := o.Value
 	if o.Name == "initial" {
 		value = quoted(value)
 	}
-	line := o.Name + " " + value
+	name, line := o.Name, o.Name+" "+value
 	if !setting {
-		line = "let " + o.Name + " = " + value
+		name, line = "let "+o.Name, "let "+o.Name+" = "+value
 	}
 	for i, n := range d.list {
-		if n.name() == o.Name {
+		if n.name() == name {
 			n.head = line
 			n.changed()
 			return

@@ -556,3 +556,12 @@ func TestAScheduleOfALockStaysOne(t *testing.T) {
 		}
 	}
 }
+
+// An override of a name that is both a let and a setting means the let.
+func TestOverrideOfALetNamedAsASetting(t *testing.T) {
+	const text = "permits 1\nlet permits = 2\nat 0 A acquire ttl 5\nat permits A write \"A\"\n"
+	o := Options{Keep: []audit.Law{audit.UnlockedWrite}, Over: []compile.Override{{Name: "permits", Value: "7"}}}
+	if r, err := Shrink(t.Context(), "t.dlk", []byte(text), o); err != nil || r.After != 2 {
+		t.Errorf("%+v, %v", r, err)
+	}
+}

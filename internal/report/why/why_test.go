@@ -125,6 +125,7 @@ at 9 B release
 `, []string{"Laws b noted double-belief"}, []string{"BROKEN"}},
 		"a change that breaks another law and no more": {`
 servers 3
+horizon 200
 at 0  A acquire ttl 20
 at 2  s2..s3 crash
 at 3  s2..s3 restart empty
