@@ -32,7 +32,11 @@ func Print(w io.Writer, f *mutate.File, o words.Options) error {
 		tone = page.Bad
 	}
 	if of == 0 && f.Short() {
-		p.Para(page.Say("The search stopped before any change altered a final value or how often a law is broken."))
+		stopped := "A limit was reached"
+		if f.Interrupted {
+			stopped = "The search was interrupted"
+		}
+		p.Para(page.Say(stopped + " before any change altered a final value or how often a law is broken."))
 	} else if of == 0 {
 		p.Para(page.Say("No change alters a final value or how often a law is broken, so there is nothing to notice."))
 	} else {
