@@ -21,7 +21,7 @@ const (
 	MaxShift = numbers.Small
 	// MaxWrites is how many writes of a run get a verdict of their own; nobody reads more of them.
 	MaxWrites = 50
-	// MaxWork bounds the reruns of one run, in the units of rerun.Cost: about ten seconds.
+	// MaxWork bounds the reruns of one run, in the units of rerun.Cost: about twenty seconds.
 	MaxWork = 60_000_000
 	// maxFileWork is the work after which no further run of a file is begun.
 	maxFileWork = 20 * MaxWork
