@@ -1,0 +1,139 @@
+package trace
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"dlock/engine"
+)
+
+// stepArgs returns the arguments of a step. Its lock or resource is left to the event, since one step can take several locks.
+func stepArgs(p *engine.Program, s *engine.Step) Fields {
+	var f Fields
+	switch s.Verb {
+	case engine.Acquire:
+		f = acquireArgs(p, s)
+	case engine.Connect:
+		f.text("ttl", ticks(s.TTL))
+		f.number("keepalive", int64(s.Watchdog))
+	case engine.Renew:
+		f.text("ttl", ticks(s.TTL))
+	case engine.Append, engine.Write, engine.Do:
+		f.text("text", abbreviate(p.TextOf(s)))
+		f.text("if", [...]string{"", "checked", "valid"}[s.If])
+		for _, guard := range s.Guards.Words() {
+			if guard == engine.GuardBefore.String() {
+				guard += " " + when(s.Before, s.BeforePlus)
+			}
+			f.text("guard", guard)
+		}
+	case engine.Pause:
+		if s.PauseFor >= 0 {
+			f.text("for", ticks(s.PauseFor))
+		} else {
+			f.text("until", when(s.PauseUntil, s.UntilPlus))
+		}
+	case engine.ClientClock, engine.ServerClock:
+		f.number("by", int64(s.ClockBy))
+		f.flag("stop", s.ClockStop)
+		if s.ClockRate != (engine.Rate{}) {
+			f.text("rate", s.ClockRate.String())
+		}
+	case engine.Cut, engine.Heal:
+		f.text("from", serversOf(p, s.Servers))
+		f.flag("resource", s.Resource)
+	}
+	f.flag("recreate", s.Recreate)
+	f.flag("frozen", s.Frozen)
+	f.text("state", [...]string{"", "empty", "wiped"}[s.Restart])
+	if s.As || (s.Verb == engine.Acquire || s.Verb == engine.Connect) && s.Owner != s.Client {
+		f.text("as", abbreviate(p.Owners[s.Owner]))
+	}
+	for _, m := range p.Messages[s.Messages.Lo:s.Messages.Hi] {
+		f = append(f, messageArg(p, m))
+	}
+	if s.Repeat == engine.Every {
+		f.number("every", int64(s.K))
+	}
+	return f
+}
+
+func acquireArgs(p *engine.Program, s *engine.Step) Fields {
+	var f Fields
+	for _, lock := range p.LockIDs[s.Also.Lo:s.Also.Hi] {
+		f.text("also", p.Locks[lock].Name)
+	}
+	if !s.InSession {
+		f.text("ttl", ticks(s.TTL))
+	}
+	f.text("on", serversOf(p, s.Servers))
+	if s.Quorum == engine.Answered {
+		f.text("quorum", "answered")
+	} else {
+		f.number("quorum", int64(s.Quorum))
+	}
+	f.flag("shared", s.Shared)
+	f.flag("steal", s.Steal)
+	f.flag("afresh", s.Afresh)
+	f.number("give-up", int64(s.GiveUp))
+	f.number("retry", int64(s.Retry))
+	f.flag("wait", s.Wait)
+	if (s.Wait || s.Retry > 0) && s.RetryUntil != engine.Forever {
+		f.text("until", when(s.RetryUntil, s.RetryPlus))
+	}
+	f.number("look", int64(s.Look))
+	f.number("watchdog", int64(s.Watchdog))
+	return f
+}
+
+func messageArg(p *engine.Program, m engine.Message) Field {
+	key, lost, preposition := "arrives", "never", " at "
+	if m.Reply {
+		key, lost, preposition = "reply", "lost", " from "
+	}
+	value := when(m.At, m.Plus)
+	if m.Lost {
+		value = lost
+	}
+	if m.Servers.Len() > 0 {
+		value += preposition + serversOf(p, m.Servers)
+	}
+	return Field{key, value}
+}
+
+func ticks(t engine.Tick) string {
+	if t == engine.Forever {
+		return "none"
+	}
+	return strconv.FormatInt(int64(t), 10)
+}
+
+func when(t engine.Tick, relative bool) string {
+	if relative {
+		return "+" + ticks(t)
+	}
+	return ticks(t)
+}
+
+func serversOf(p *engine.Program, s engine.Span) string { return serverList(p.ServerIDs[s.Lo:s.Hi]) }
+
+// serverList formats server indices as in "s1..s3,s5".
+func serverList(servers []int32) string {
+	servers = slices.Sorted(slices.Values(servers))
+	var parts []string
+	for len(servers) > 0 {
+		n := 1
+		for n < len(servers) && servers[n] == servers[n-1]+1 {
+			n++
+		}
+		part := "s" + strconv.Itoa(int(servers[0])+1)
+		if n > 2 {
+			part += "..s" + strconv.Itoa(int(servers[n-1])+1)
+		} else {
+			n = 1
+		}
+		parts, servers = append(parts, part), servers[n:]
+	}
+	return strings.Join(parts, ",")
+}
