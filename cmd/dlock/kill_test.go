@@ -25,7 +25,7 @@ func TestAKilledProgramLosesNoFile(t *testing.T) {
 	}
 	const kills = 12
 	scripts := []string{"a.dlk", "b.dlk", "c.dlk"}
-	goldens := []string{"golden/a.txt", "golden/b.txt", "golden/c.txt"}
+	goldens := []string{"golden/a.txt", "golden/b.txt", "golden/c.txt", "golden/a.trace", "golden/b.trace", "golden/c.trace"}
 	const formed = "at 0 A acquire ttl 5\nat 2 A write \"x\"\n"
 	put := func(dir, text string) {
 		for _, s := range scripts {

@@ -21,10 +21,21 @@ import (
 // testFlags are those of dlock test.
 type testFlags struct {
 	update, prune, force, failFast bool
+	claimsOnly                     bool
 	run, format, shard             string
 	jobs                           int
 	dir                            string
 	reportFlags
+}
+
+func (f *testFlags) mode() scripttest.Mode {
+	switch {
+	case f.claimsOnly:
+		return scripttest.ClaimsOnly
+	case f.update:
+		return scripttest.Record
+	}
+	return scripttest.Compare
 }
 
 func (a *app) testCommand() *cobra.Command {
@@ -36,7 +47,8 @@ func (a *app) testCommand() *cobra.Command {
 this folder if there is no such folder.
 
 The golden of scenarios/x.dlk is golden/x.txt, beside the folder scenarios. The golden of any other DIR/x.dlk is
-DIR/golden/x.txt. With --golden G, it is G/x.txt.
+DIR/golden/x.txt. With --golden G, it is G/x.txt. Beside it, x.trace has the same results as data: commit both.
+A golden with the wording of an older dlock passes if the results agree.
 
 A Markdown file is a document whose examples are tested: a block marked "dlk NAME" is a file, and a block marked "console" shows
 commands with what they print.
@@ -82,6 +94,7 @@ nothing to test.`,
 	flags.BoolVar(&f.update, "update", false, "record the transcripts as they are now: all of them, or none")
 	flags.BoolVar(&f.prune, "prune", false, "remove goldens that have no script any more")
 	flags.BoolVar(&f.force, "force", false, "update even if claims fail, if two runs print different text, or in CI")
+	flags.BoolVar(&f.claimsOnly, "claims-only", false, "check the claims and ignore goldens")
 	flags.BoolVar(&f.failFast, "fail-fast", false, "stop at the first script that fails")
 	flags.StringVar(&f.run, "run", "", "only scripts with a file name or a run that matches this `REGEXP`")
 	flags.IntVar(&f.jobs, "jobs", 0, "how many scripts run at once; 0 means one for each core")
@@ -123,17 +136,9 @@ func (a *app) test(ctx context.Context, args []string, f testFlags, all *tests) 
 	}
 	found := a.inputs(args)
 	layout := golden.Layout{Dir: f.dir}
-	goldens := map[string]string{}
-	for _, in := range found {
-		g := layout.Path(in.name, in.root)
-		if other, twice := goldens[g]; twice {
-			return fmt.Errorf("%s and %s have the same golden, %s", shown(other), shown(in.name), shown(g))
-		}
-		goldens[g] = in.name
-		if owners := layout.Owners(g); len(owners) > 0 && !sameFile(owners[0], in.name) {
-			return fmt.Errorf("%s has no golden of its own, since %s is that of %s; rename it, or name a folder for goldens with --golden",
-				shown(in.name), shown(g), shown(owners[0]))
-		}
+	goldens, err := goldensOf(found, layout)
+	if err != nil && !f.claimsOnly {
+		return err
 	}
 	scripts := len(found)
 	if found = f.part(found); len(found) == 0 && scripts > 0 {
@@ -147,11 +152,12 @@ func (a *app) test(ctx context.Context, args []string, f testFlags, all *tests) 
 		}
 	}
 	results, stopped := a.testAll(ctx, found, layout, filter, f)
+	a.printFailures(results)
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
 	var orphans []string
-	if filter == nil && !stopped && f.first() {
+	if filter == nil && !stopped && !f.claimsOnly && f.first() {
 		if orphans, err = findOrphans(layout, args, goldens); err != nil {
 			return err
 		}
@@ -174,8 +180,26 @@ func (a *app) test(ctx context.Context, args []string, f testFlags, all *tests) 
 		a.end(refuted)
 		a.printf("FAIL  %s: its script is gone; `dlock test --prune` removes it\n", shown(o))
 	}
+	a.printNotes(tested)
 	a.summary(tested, len(orphans))
 	return nil
+}
+
+// goldensOf maps each golden to its script. Two scripts cannot share one.
+func goldensOf(found []input, layout golden.Layout) (map[string]string, error) {
+	goldens := map[string]string{}
+	for _, in := range found {
+		g := layout.Path(in.name, in.root)
+		if other, twice := goldens[g]; twice {
+			return nil, fmt.Errorf("%s and %s have the same golden, %s", shown(other), shown(in.name), shown(g))
+		}
+		goldens[g] = in.name
+		if owners := layout.Owners(g); len(owners) > 0 && !sameFile(owners[0], in.name) {
+			return nil, fmt.Errorf("%s has no golden of its own, since %s is that of %s; rename it, or name a folder for goldens with --golden",
+				shown(in.name), shown(g), shown(owners[0]))
+		}
+	}
+	return goldens, nil
 }
 
 // testUsage finds what is wrong with the flags before anything runs.
@@ -188,6 +212,8 @@ func (a *app) testUsage(args []string, f testFlags) (*regexp.Regexp, error) {
 	switch {
 	case slices.Contains(args, stdinName):
 		return nil, errors.New("dlock test needs files: standard input has no golden")
+	case f.claimsOnly && (f.update || f.prune):
+		return nil, errors.New("--claims-only ignores goldens: leave out --update and --prune")
 	case f.jobs < 0:
 		return nil, errors.New("--jobs must be 0 or more")
 	case (f.update || f.prune) && a.inCI() && !f.force:
@@ -250,7 +276,7 @@ func findOrphans(layout golden.Layout, args []string, goldens map[string]string)
 	return slices.Compact(all), nil
 }
 
-// testAll runs the scripts, several at once, and prints what came of them in their order.
+// testAll runs the scripts, several at once, and returns their results in order.
 func (a *app) testAll(ctx context.Context, found []input, layout golden.Layout, filter *regexp.Regexp, f testFlags) (results []*verdict, stopped bool) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -264,11 +290,14 @@ func (a *app) testAll(ctx context.Context, found []input, layout golden.Layout, 
 			v := newVerdict(in, layout)
 			defer func() { done[i] <- v }()
 			if ctx.Err() == nil {
-				a.testOne(ctx, v, filter, f.update)
+				a.testOne(ctx, v, filter, f.mode())
 			}
 		}()
 	}
-	for _, c := range done {
+	progress := a.progress("scripts")
+	defer progress.stop()
+	for i, c := range done {
+		progress.at(int64(i), int64(len(done)))
 		v := <-c
 		if ctx.Err() != nil {
 			break
@@ -278,15 +307,7 @@ func (a *app) testAll(ctx context.Context, found []input, layout golden.Layout, 
 			continue
 		}
 		a.end(v.status())
-		if v.LineEnds {
-			a.printf("note  %s: the line ends of %s are CRLF, which counts as equal\n", shown(v.in.name), shown(v.golden))
-		}
-		if v.Outcome == scripttest.Holds {
-			continue
-		}
-		a.printf("FAIL  %s\n%s", shown(v.in.name), indent(v.Says))
-		a.flush()
-		if f.failFast {
+		if f.failFast && v.Outcome != scripttest.Holds {
 			return results, true
 		}
 	}

@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"path/filepath"
 	"regexp"
+	"slices"
 
 	"dlock/dsl/compile"
 	"dlock/internal/golden"
+	"dlock/internal/page"
 	"dlock/internal/scripttest"
 )
 
@@ -40,10 +42,10 @@ func newVerdict(in input, layout golden.Layout) *verdict {
 }
 
 // testOne runs one script and compares its transcript with its golden.
-func (a *app) testOne(ctx context.Context, v *verdict, filter *regexp.Regexp, update bool) {
+func (a *app) testOne(ctx context.Context, v *verdict, filter *regexp.Regexp, mode scripttest.Mode) {
 	defer func() {
 		if fault := recover(); fault != nil {
-			v.Says = ""
+			v.Says, v.Summary = "", ""
 			v.Refuse(scripttest.Broken, fmt.Sprintf("a fault of dlock's own: %v; please report it with this script", fault))
 		}
 	}()
@@ -55,6 +57,50 @@ func (a *app) testOne(ctx context.Context, v *verdict, filter *regexp.Regexp, up
 	name := filepath.ToSlash(v.in.name)
 	script, ds := compile.Parse(name, text)
 	if v.skipped = !chosen(filter, name, script); !v.skipped {
-		v.Test(ctx, script, ds, text, update)
+		v.Test(ctx, script, ds, text, mode)
+	}
+}
+
+// Of more than manyFailures failures, only the first detailedFailures are explained.
+const (
+	manyFailures     = 5
+	detailedFailures = 3
+)
+
+// printFailures explains the scripts that failed. Many of them are listed first, one a line.
+func (a *app) printFailures(results []*verdict) {
+	failed := slices.DeleteFunc(slices.Clone(results), func(v *verdict) bool { return v.Outcome == scripttest.Holds })
+	if len(failed) > manyFailures {
+		for _, v := range failed {
+			a.printf("FAIL  %s: %s\n", shown(v.in.name), page.Shorten(v.Summary, 2*scripttest.PageWidth))
+		}
+		a.printf("\nThe first %d of %d in detail; `dlock test FILE` explains any other.\n\n", detailedFailures, len(failed))
+		failed = failed[:detailedFailures]
+	}
+	for _, v := range failed {
+		a.printf("FAIL  %s\n%s", shown(v.in.name), indent(v.Says))
+	}
+	a.flush()
+}
+
+// printNotes prints one line for all goldens with CRLF, and one for all that are outdated.
+func (a *app) printNotes(results []*verdict) {
+	var crlf []*verdict
+	outdated := 0
+	for _, v := range results {
+		if v.LineEnds {
+			crlf = append(crlf, v)
+		}
+		if v.Golden.Outdated {
+			outdated++
+		}
+	}
+	if len(crlf) == 1 {
+		a.printf("note  %s: the line ends of %s are CRLF, which counts as equal\n", shown(crlf[0].in.name), shown(crlf[0].golden))
+	} else if len(crlf) > 1 {
+		a.printf("note  the line ends of %d goldens are CRLF, which counts as equal\n", len(crlf))
+	}
+	if outdated > 0 {
+		a.printf("note  %s: %s\n", count(outdated, "golden"), scripttest.OutdatedNote)
 	}
 }

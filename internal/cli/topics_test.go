@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"dlock/dsl"
-	"dlock/internal/scripttest"
 )
 
 // Every example that `dlock explain` shows about a word runs, and each of its claims holds and could have failed.
@@ -38,7 +37,8 @@ func TestTopicExamplesHold(t *testing.T) {
 
 // Every word that says in a transcript what came of a step has a page, or a near one.
 func TestTranscriptWordsHavePages(t *testing.T) {
-	for _, word := range append(scripttest.Language().Outcomes, "runs out", "cut off", "unlocked", "jumps", "paused", "gone", "knows", "forgets", "connected", "stopped") {
+	for _, word := range append(dsl.OutcomeWords(), "waiting", "sent", "down", "up", "taken", "freed", "frozen", "runs",
+		"runs out", "cut off", "unlocked", "jumps", "paused", "gone", "knows", "forgets", "connected", "stopped") {
 		if code, _, errs := invoke(t, append([]string{"explain"}, strings.Fields(word)...)...); code != 0 {
 			t.Errorf("dlock explain %s: %s", word, errs)
 		}

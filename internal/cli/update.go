@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"bytes"
 	"fmt"
 	"path/filepath"
 	"regexp"
@@ -28,8 +27,10 @@ func (a *app) recordable(found []input, layout golden.Layout, filter *regexp.Reg
 			}
 		}
 		g := layout.Path(in.name, in.root)
-		if err := creatable(g); err != nil {
-			return fmt.Errorf("nothing was run: --update cannot write %s: %w", shown(g), err)
+		for _, path := range []string{g, golden.TracePath(g)} {
+			if err := creatable(path); err != nil {
+				return fmt.Errorf("nothing was run: --update cannot write %s: %w", shown(path), err)
+			}
 		}
 	}
 	return nil
@@ -65,7 +66,9 @@ func (a *app) update(tested []*verdict, orphans []string, f testFlags) error {
 		case v.Transcript == nil || v.Outcome != scripttest.Holds && !f.force:
 			blocking = append(blocking, v.in.name) // a script with errors has nothing to record, whatever is forced
 		case f.update:
-			recorded = append(recorded, disk.File{Path: v.golden, Text: v.Transcript})
+			// The trace goes first. After a kill in between, its checksum exposes the old golden, whereas a new golden
+			// without a trace would pass for one of an older release.
+			recorded = append(recorded, disk.File{Path: golden.TracePath(v.golden), Text: v.Trace}, disk.File{Path: v.golden, Text: v.Transcript})
 		}
 	}
 	if f.update && (len(blocking) > 0 || a.worst != ok && !f.force) {
@@ -78,27 +81,31 @@ func (a *app) update(tested []*verdict, orphans []string, f testFlags) error {
 		}
 		orphans = nil
 	}
-	if err := a.write(recorded, orphans); err != nil {
+	var removed []string
+	for _, o := range orphans {
+		removed = append(removed, golden.Files(o)...)
+	}
+	if err := a.write(recorded, removed); err != nil {
 		return fmt.Errorf("no golden was changed: %w", err)
 	}
 	for _, v := range tested {
 		switch {
-		case !f.update || v.Transcript == nil || v.Old != nil && bytes.Equal(v.Old, v.Transcript):
+		case !f.update || v.Transcript == nil || v.UpToDate:
 			continue
-		case v.Old == nil:
+		case v.Golden.State == "missing":
 			written++
 			v.Golden.State = "new"
 			a.printf("new      %s\n", shown(v.golden))
 		default:
 			written++
-			v.Golden.State = "updated"
+			v.Golden.State, v.Golden.Outdated = "updated", false
 			a.printf("updated  %s\n", shown(v.golden))
-			for _, flip := range v.Flips() {
+			for _, flip := range v.Flips {
 				a.printf("         flips: %s\n", flip)
 			}
 		}
 	}
-	for _, o := range orphans {
+	for _, o := range removed {
 		a.printf("removed  %s\n", shown(o))
 	}
 	a.printf("%s written, %d removed, %d unchanged\n", count(written, "golden"), len(orphans), len(tested)-written-len(blocking))

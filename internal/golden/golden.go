@@ -1,5 +1,5 @@
-// Package golden keeps the recorded transcripts of scenarios: where they lie, whether they still are what the scenario
-// prints, and why they are not. It runs no scenario, reads no script and writes no file; it is handed a Rendering.
+// Package golden locates and loads the recorded transcripts and traces of scripts, and compares transcripts as text. It runs no
+// script and writes no file.
 package golden
 
 import (
@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"dlock/internal/trace"
 )
 
 const (
@@ -19,28 +21,32 @@ const (
 	// Ext is how the name of a golden ends.
 	Ext = ".txt"
 
+	traceExt   = ".trace"
 	scriptsDir = "scenarios"
 	goldensDir = "golden"
 
-	// maxFile bounds what is read as a golden: a transcript of this size is no longer read by anybody, and a test should
-	// not take the machine with it.
-	maxFile = 64 << 20
+	// MaxSize is the largest golden or trace that is loaded, in bytes.
+	MaxSize = 64 << 20
 )
 
-// Rendering is what a scenario prints today, with what is needed to explain how it differs from what it printed before.
-type Rendering struct {
-	Text   []byte  // the transcript, coloured, 100 columns, LF
-	Events []Event // the typed events behind it, run after run, in order
+// TracePath returns the path of the trace that belongs to a golden.
+func TracePath(golden string) string { return strings.TrimSuffix(golden, Ext) + traceExt }
+
+// Files returns a golden's path, and its trace's if it has one.
+func Files(golden string) []string {
+	if isTrace(TracePath(golden)) {
+		return []string{golden, TracePath(golden)}
+	}
+	return []string{golden}
 }
 
-// Event is one typed event of a rendering. Several events may share one line of the text, as folded polls do.
-type Event struct {
-	Run   string // the name of its run, may be empty
-	Tick  int64
-	Actor string // as the transcript names it
-	Verb  string
-	Line  int           // its line in the script, 0 if it has none
-	World func() string // what the world was just before it, in a few words
+// isTrace checks the content too: other tools also write .trace files, and --prune must not remove those.
+func isTrace(path string) bool {
+	if filepath.Ext(path) != traceExt {
+		return false
+	}
+	text, err := Load(path)
+	return err == nil && bytes.HasPrefix(text, []byte(trace.Magic))
 }
 
 // Layout is the place of the goldens of a set of scripts.
@@ -123,7 +129,8 @@ func (l Layout) Owners(path string) []string {
 	}
 }
 
-// Orphans lists the goldens below the named root whose script is gone, sorted. known maps every golden path that a
+// Orphans lists the goldens below the named root whose script is gone, sorted, and such traces that have no golden.
+// known maps every golden path that a
 // tested script has to that script; a golden that is no such script's is asked for its Owners. Only folders that belong to scripts are looked at: the sibling "golden" of a
 // "scenarios" folder, "golden" beside a script, or Dir.
 func (l Layout) Orphans(root string, known map[string]string) ([]string, error) {
@@ -151,6 +158,11 @@ func (l Layout) Orphans(root string, known map[string]string) ([]string, error) 
 				return err
 			case d.Type().IsRegular() && filepath.Ext(path) == Ext && known[path] == "" && len(l.Owners(path)) == 0:
 				orphans = append(orphans, path)
+			case d.Type().IsRegular() && filepath.Ext(path) == traceExt:
+				golden := strings.TrimSuffix(path, traceExt) + Ext
+				if _, err := os.Lstat(golden); errors.Is(err, fs.ErrNotExist) && known[golden] == "" && len(l.Owners(golden)) == 0 && isTrace(path) {
+					orphans = append(orphans, path)
+				}
 			}
 			return nil
 		})
@@ -191,7 +203,7 @@ func Hidden(name string) bool {
 	return len(name) > 1 && name[0] == '.' && name != ".." || name == "node_modules"
 }
 
-// Load reads a golden. The error is fs.ErrNotExist where there is none.
+// Load reads a golden or a trace. The error is fs.ErrNotExist where there is none.
 func Load(path string) ([]byte, error) {
 	info, err := os.Stat(path)
 	switch {
@@ -199,11 +211,11 @@ func Load(path string) ([]byte, error) {
 		return nil, err
 	case !info.Mode().IsRegular():
 		return nil, fmt.Errorf("%s is not a file", path)
-	case info.Size() > maxFile:
-		return nil, fmt.Errorf("%s is larger than the %d MiB that a golden may have", path, maxFile>>20)
+	case info.Size() > MaxSize:
+		return nil, fmt.Errorf("%s is larger than the %d MiB that a golden may have", path, MaxSize>>20)
 	}
 	return os.ReadFile(path)
 }
 
-// unifyLineEnds makes CRLF into LF.
-func unifyLineEnds(text []byte) []byte { return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) }
+// LF returns text with LF in place of CRLF.
+func LF(text []byte) []byte { return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) }

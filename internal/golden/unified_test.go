@@ -78,19 +78,3 @@ func patched(text, diff string) (string, error) {
 	}
 	return strings.Join(append(out, old[at:]...), ""), nil
 }
-
-func TestChangedNamesOnlyTheValuesThatDiffer(t *testing.T) {
-	for _, c := range [...]struct{ want, got, say string }{
-		{`"A" 1 2 14`, `"Q" 1 2 14`, `"A" became "Q"`},
-		{`"a b" 1 2`, `"a c" 1 3`, `"a b" became "a c", 2 became 3`},
-		{`1`, ``, `1 in the golden, no value now`},
-		{`1 2`, `1`, `1 2 in the golden, 1 now`},
-		{`10 10 7`, `9 9 8`, `10 became 9, 7 became 8`},
-		{`6 12`, `4 10`, `6 became 4, 12 became 10`},
-		{`1 2 3 4 5 6`, `6 5 4 3 2 1`, `1 became 6, 2 became 5, 3 became 4, 4 became 3, and 2 more`},
-	} {
-		if say := changed(c.want, c.got); say != c.say {
-			t.Errorf("%s, %s: %s", c.want, c.got, say)
-		}
-	}
-}

@@ -34,11 +34,11 @@ func colourName(code string) string {
 	return code
 }
 
-// visible gives a text in which colours are names, as in "<red>rejected</>", and every other control character is
+// Visible returns a text in which colours are names, as in "<red>rejected</>", and every other control character is
 // escaped, so that a difference can be read wherever it is printed and a hostile golden can do nothing to a terminal.
-func visible(text string) string { return rewrite(text, sgrName) }
+func Visible(text string) string { return rewrite(text, sgrName) }
 
-// plain gives a text without its colours; other control characters are escaped as in visible.
+// plain gives a text without its colours; other control characters are escaped as in Visible.
 func plain(text string) string { return rewrite(text, func(string) string { return "" }) }
 
 // spelled gives a text in which every line is quoted: two texts that differ still do.

@@ -58,7 +58,9 @@ type Tested struct {
 // TestedGolden is how a transcript stands to its golden.
 type TestedGolden struct {
 	File  string `json:"file"`
-	State string `json:"state"` // "same", "differs", "missing", "new" or "updated"; "" if there is no transcript
+	State string `json:"state"` // "same", "differs", "missing", "new" or "updated"; "" if nothing was compared
+	// Outdated qualifies "same": the golden has an older wording or no matching trace, so only its results had to agree.
+	Outdated bool `json:"outdated,omitempty"`
 	// Difference is the first that matters, null unless the state is "differs".
 	Difference *TestedDifference `json:"difference"`
 }

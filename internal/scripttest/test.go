@@ -1,14 +1,15 @@
-// Package scripttest tests one script: it judges the claims, and compares the transcript with its golden. It reads the golden and
-// writes nothing.
+// Package scripttest tests one script: it judges the claims, and compares the transcript and the trace with the recorded ones.
+// It writes nothing.
 package scripttest
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"path/filepath"
+	"strings"
 
 	"dlock/dsl"
 	"dlock/internal/golden"
@@ -16,6 +17,7 @@ import (
 	"dlock/internal/report"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/trace"
 )
 
 // Outcome is how a test ended. Of several outcomes the later one of this list counts.
@@ -33,21 +35,36 @@ const (
 // PageWidth is the width of the transcripts in goldens, in columns.
 const PageWidth = 100
 
+// Mode says what a test does about the golden.
+type Mode uint8
+
+// The modes.
+const (
+	Compare    Mode = iota // a missing or different golden fails
+	Record                 // the result is to become the golden
+	ClaimsOnly             // the golden is ignored
+)
+
 // Result is what came of a script.
 type Result struct {
 	report.Tested // for programs; without OK, which Outcome says
 	Outcome       Outcome
-	Says          string // what to print about it
-	LineEnds      bool   // the golden differs in nothing but its line ends
-	Transcript    []byte // nil if there is none to record or to compare
-	Old           []byte // the golden as it is, nil if there is none
-	Blocks        int    // runs, sweeps and explore blocks
-	Claimed       int    // claims
+	Says          string       // what to print about it
+	Summary       string       // the first failure, in one line
+	LineEnds      bool         // the golden matches, and has CRLF line ends
+	Transcript    []byte       // nil if there is none to record or to compare
+	Trace         []byte       // encoded; recorded with Transcript
+	UpToDate      bool         // the golden and its trace have exactly these bytes
+	Flips         []trace.Flip // law counts that differ from the golden's
+	Blocks        int          // runs, sweeps and explore blocks
+	Claimed       int          // claims
 }
 
 func (r *Result) fail(o Outcome, format string, args ...any) {
 	r.Outcome = max(r.Outcome, o)
 	r.Says += fmt.Sprintf(format, args...)
+	first, _, _ := strings.Cut(r.Says, "\n")
+	r.Summary = cmp.Or(r.Summary, first)
 }
 
 // Start gives the result of a script that was not tested yet.
@@ -64,8 +81,8 @@ func (r *Result) Refuse(o Outcome, why string) {
 	r.fail(o, "%s\n", why)
 }
 
-// Test judges a parsed script with the given text. Recording says that the transcript is to become the golden.
-func (r *Result) Test(ctx context.Context, script *dsl.Script, ds dsl.Diagnostics, text []byte, recording bool) {
+// Test judges a parsed script with the given text.
+func (r *Result) Test(ctx context.Context, script *dsl.Script, ds dsl.Diagnostics, text []byte, mode Mode) {
 	st, all := prepare(script, ds)
 	r.Diagnostics, r.Source = report.FaultsOf(all), text
 	if st == nil {
@@ -77,7 +94,8 @@ func (r *Result) Test(ctx context.Context, script *dsl.Script, ds dsl.Diagnostic
 		}
 		return
 	}
-	now, file, err := render(ctx, st.WithSource(text))
+	options := study.Options{Jobs: 1, Decide: true}
+	file, err := st.WithSource(text).Do(ctx, options)
 	if err != nil {
 		r.Refuse(outcomeOf(err), err.Error())
 		return
@@ -87,53 +105,36 @@ func (r *Result) Test(ctx context.Context, script *dsl.Script, ds dsl.Diagnostic
 		r.Error = r.Says
 		return // what was cut off is no transcript to record or to compare
 	}
-	r.Transcript = now.Text
-	if recording {
-		again, _, err := render(ctx, st)
-		if err != nil || !bytes.Equal(again.Text, now.Text) {
-			r.fail(Broken, "two runs of it print different transcripts: a fault of dlock's own\n")
-		}
+	if mode == ClaimsOnly {
+		return
 	}
-	r.compare(now, recording)
+	now, err := render(file)
+	if err != nil {
+		r.Refuse(Broken, err.Error())
+		return
+	}
+	encoded := now.trace.Encode()
+	if mode == Record && max(len(encoded), len(now.text)) > golden.MaxSize {
+		r.Refuse(Unreadable, fmt.Sprintf("its golden or trace would be larger than %d MiB; split the script, or test it with --claims-only", golden.MaxSize>>20))
+		return
+	}
+	r.Transcript, r.Trace = now.text, encoded
+	if mode == Record {
+		r.checkRepeatable(ctx, st, options)
+	}
+	r.compare(now, mode == Record)
 }
 
-// compare holds the transcript against the golden.
-func (r *Result) compare(now golden.Rendering, recording bool) {
-	old, err := golden.Load(filepath.FromSlash(r.Golden.File))
-	if err == nil {
-		r.Old = old
+// checkRepeatable runs the script again. Comparing the traces covers the transcripts, whose checksums they hold.
+func (r *Result) checkRepeatable(ctx context.Context, st *study.Study, options study.Options) {
+	file, err := st.Do(ctx, options)
+	if err != nil {
+		r.Refuse(outcomeOf(err), err.Error())
+		return
 	}
-	r.Golden.State = "differs"
-	switch {
-	case err != nil:
-		r.Golden.State = "missing"
-	case golden.Equal(r.Old, now.Text):
-		r.Golden.State = "same"
+	if again, err := render(file); err != nil || !bytes.Equal(again.trace.Encode(), r.Trace) {
+		r.fail(Broken, "two runs of it print different transcripts: a fault of dlock's own\n")
 	}
-	switch {
-	case errors.Is(err, fs.ErrNotExist) && !recording:
-		r.fail(Fails, "%s\n", r.noGolden())
-	case err != nil && !errors.Is(err, fs.ErrNotExist):
-		r.fail(Unreadable, "%v\n", err)
-	case err == nil && !recording && !golden.Equal(r.Old, now.Text):
-		d := Language().Compare(r.Old, now)
-		r.Golden.Difference = firstDifference(d)
-		r.fail(Fails, "%s", d.Text(r.File, r.Golden.File))
-	case err == nil && !recording:
-		r.LineEnds = !bytes.Equal(r.Old, now.Text)
-	}
-}
-
-// Flips lists the laws whose counts changed between the golden and the transcript.
-func (r *Result) Flips() []golden.Flip { return Language().Flips(r.Old, r.Transcript) }
-
-// firstDifference is the first difference that matters, for programs.
-func firstDifference(d *golden.Difference) *report.TestedDifference {
-	out := &report.TestedDifference{Kind: string(d.Kind), Says: d.What, Want: d.Want, Got: d.Got}
-	if e := d.Event; e != nil {
-		out.Run, out.T, out.Actor, out.Verb, out.Line = e.Run, e.Tick, e.Actor, e.Verb, e.Line
-	}
-	return out
 }
 
 // noGolden says what there is instead of a golden: the claims are judged all the same.
@@ -174,13 +175,11 @@ func outcomeOf(err error) Outcome {
 	return Unreadable
 }
 
-// render runs a study and prints its transcript as goldens hold it.
-func render(ctx context.Context, st *study.Study) (golden.Rendering, *study.File, error) {
-	file, err := st.Do(ctx, study.Options{Jobs: 1, Decide: true})
-	if err != nil {
-		return golden.Rendering{}, nil, err
-	}
+// render returns the transcript, as goldens hold it, and the trace.
+func render(file *study.File) (rendering, error) {
 	var b bytes.Buffer
-	err = report.Transcript(&b, file, words.Options{Terminal: page.Terminal{Width: PageWidth, Palette: page.NewPalette(true)}})
-	return golden.Rendering{Text: b.Bytes(), Events: events(file)}, file, err
+	err := report.Transcript(&b, file, words.Options{Terminal: page.Terminal{Width: PageWidth, Palette: page.NewPalette(true)}})
+	t := trace.Of(file)
+	t.Wording, t.Transcript = Wording, trace.Digest(b.Bytes())
+	return rendering{file: file, text: b.Bytes(), trace: t}, err
 }
