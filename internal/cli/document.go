@@ -165,7 +165,8 @@ func (d *documentTest) layOut() error {
 		return err
 	}
 	for _, name := range names {
-		for _, n := range []string{name, golden.Layout{}.Path(name, "")} {
+		transcript := golden.Layout{}.Path(name, "")
+		for _, n := range []string{name, transcript, golden.TracePath(transcript)} {
 			if err := d.copy(n); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return err
 			}

@@ -94,6 +94,8 @@ func goldenPoint(f *report.Tested, failing bool) point {
 		p.state, p.says = fails, "there is no such golden yet"
 	case f.Golden.State == "missing":
 		p.state, p.says = fails, "there is no such golden yet; `dlock test --update` records it"
+	case f.Golden.Outdated && d == nil:
+		p.name = "the results match " + f.Golden.File // the text may differ
 	case d != nil:
 		p.state, p.line, p.says = fails, d.Line, d.Says
 		p.more = "golden  " + d.Want + "\nnow     " + d.Got + "\n"

@@ -111,3 +111,10 @@ func TestSummaryFitsAfterEscaping(t *testing.T) {
 		}
 	}
 }
+
+func TestOutdatedGoldenIsNotCalledEqual(t *testing.T) {
+	got := points(&report.Tested{Golden: report.TestedGolden{File: "a.txt", State: "same", Outdated: true}})
+	if len(got) != 1 || got[0].state != holds || got[0].name != "the results match a.txt" {
+		t.Errorf("%+v", got)
+	}
+}
