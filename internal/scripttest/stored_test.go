@@ -74,6 +74,8 @@ func TestChangedScriptsFailGoldensOfReleases(t *testing.T) {
 			{"events", "on s1..s3", "on s3..s5", "on s1..s3 in the golden, A acquire ttl 10 on s3..s5 now"},
 			{"events", "at 1 A read\n", "", `A read ("") at tick 1 is only in the golden`},
 			{"events", "at 1 A read\n", "at 1 A read\nat 1 A read\n", "A read (heard) at tick 1 was added"},
+			{"events", "at 16 A release", "at 16 A check\nat 16 A release", "A check (no) at tick 16 was added"},
+			{"locks", "at 0 A connect as \"s\" ttl 6 keepalive every 1\n  at 0 B connect ttl 4", "at 0 B connect ttl 4\n  at 0 A connect as \"s\" ttl 6 keepalive every 1", "changed places"},
 			{"events", "retry every 1", "retry every 2", "the retry period: 1 in the golden, 2 now"},
 			{"events", "fencing on", "fencing off", "rejected in the golden, accepted now"},
 			{"events", "fencing on", "fencing on\nreentrant on", "setting reentrant: the default in the golden, on now"},
@@ -82,6 +84,9 @@ func TestChangedScriptsFailGoldensOfReleases(t *testing.T) {
 			{"families", "# slices", "fencing on", "cells with lease 9, stale-write"},
 			{"families", "any 1..20", "any 2..21", "stale-write 8 -> 9 members"},
 		} {
+			if c[0] == "locks" && release == "cff75b5" {
+				continue // it had no named locks
+			}
 			f := stored(t, release, c[0])
 			f.script = replace(t, f.script, c[1], c[2])
 			if r := f.test(t, Compare); r.Outcome != Fails || !strings.Contains(r.Says, c[3]) {

@@ -11,8 +11,8 @@ import (
 )
 
 var (
-	moreEvents = pattern(`\n  and [\d,]+ more event`)
-	endingRow  = pattern(`^(?:(?:[^\s"]+\s)?(?:lease\sof\s|place\sin\sthe\squeue)|session\s)`)
+	moreEvents = pattern{expr: `\n  and [\d,]+ more event`}
+	endingRow  = pattern{expr: `^(?:(?:[^\s"]+\s)?(?:lease\sof\s|place\sin\sthe\squeue)|session\s)`}
 )
 
 // events compares the event table. Steps are compared in order, and the ends of leases and sessions by their tick.
@@ -22,14 +22,14 @@ func (b *block) events(events []trace.Event) *trace.Difference {
 		return unreadable("events")
 	}
 	m := matcher{firstRelease: strings.Contains(b.body, "\nWhat happened\n"), cut: math.MaxInt64}
-	if len(rows) >= maxRows && moreEvents().MatchString(b.body) {
+	if len(rows) >= maxRows && moreEvents.re().MatchString(b.body) {
 		m.cut = rows[maxRows-1].from
 	}
 	var ends []row
 	for _, r := range rows {
 		switch {
 		case r.from >= m.cut:
-		case endingRow().MatchString(r.what):
+		case endingRow.re().MatchString(r.what):
 			ends = append(ends, r)
 		default:
 			m.rows = append(m.rows, r)
@@ -56,7 +56,7 @@ func (m *matcher) steps(events []trace.Event) *trace.Difference {
 		if e.Verb == trace.LeaseEnd || e.Verb == trace.SessionEnd || e.Verb == trace.QueueEnd {
 			continue
 		}
-		if d := cmp.Or(m.closeBefore(e.Tick), m.step(e)); d != nil {
+		if d := cmp.Or(m.closeBefore(e.Tick), m.step(e, events[i+1:])); d != nil {
 			d.Event, d.Line = e, e.Line
 			return d
 		}
@@ -78,7 +78,7 @@ func (m *matcher) closeBefore(tick int64) *trace.Difference {
 	return nil
 }
 
-func (m *matcher) step(e *trace.Event) *trace.Difference {
+func (m *matcher) step(e *trace.Event, later []trace.Event) *trace.Difference {
 	folded := m.fold(e)
 	d := added(e)
 	if len(m.rows) > 0 {
@@ -99,7 +99,26 @@ func (m *matcher) step(e *trace.Event) *trace.Difference {
 		m.spare = slices.Delete(m.spare, i, i+1)
 		return nil
 	}
-	return d
+	return cmp.Or(m.displaced(e, later), d)
+}
+
+// displaced explains a mismatch within a tick where e or the next row has its match further on. Otherwise it returns nil.
+func (m *matcher) displaced(e *trace.Event, later []trace.Event) *trace.Difference {
+	if len(m.rows) == 0 || m.rows[0].from != e.Tick {
+		return nil
+	}
+	next := &m.rows[0]
+	hasRow := slices.ContainsFunc(m.rows, func(r row) bool { return r.from == e.Tick && m.compare(&r, e) == nil })
+	hasEvent := slices.ContainsFunc(later, func(o trace.Event) bool { return o.Tick == e.Tick && m.compare(next, &o) == nil })
+	switch {
+	case hasRow && hasEvent:
+		return &trace.Difference{Kind: trace.Order, What: "two events of tick " + decimal(e.Tick) + " changed places", Want: next.String(), Got: e.String()}
+	case hasRow:
+		return missing(next, next.from)
+	case hasEvent:
+		return added(e)
+	}
+	return nil
 }
 
 // fold reports whether an earlier row can stand for e too.

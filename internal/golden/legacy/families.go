@@ -12,13 +12,13 @@ import (
 )
 
 var (
-	cellHead    = pattern(`(?m)^ +\S+  +final\b`)
-	sliceHead   = pattern(`(?m)^  slice  +cells\b`)
-	outcomeHead = pattern(`(?m)^ +members  +final  +laws broken`)
-	mapRow      = pattern(`^ +(\S+(?: \S+)*) ((?: +[.:` + signs + `])+)$`)
-	labelValue  = pattern(`[\w-]+`)
-	members     = pattern(`\n  ([\d,]+)\s+members?\b`)
-	witness     = pattern(`\nThe smallest member that breaks ([a-z-]+)((?s:.*))`)
+	cellHead    = pattern{expr: `(?m)^ +\S+  +final\b`}
+	sliceHead   = pattern{expr: `(?m)^  slice  +cells\b`}
+	outcomeHead = pattern{expr: `(?m)^ +members  +final  +laws broken`}
+	mapRow      = pattern{expr: `^ +(\S+(?: \S+)*) ((?: +[.:` + signs + `])+)$`}
+	labelValue  = pattern{expr: `[\w-]+`}
+	members     = pattern{expr: `\n  ([\d,]+)\s+members?\b`}
+	witness     = pattern{expr: `\nThe smallest member that breaks ([a-z-]+)((?s:.*))`}
 )
 
 func (b *block) sweep(s *study.Sweep) *trace.Difference {
@@ -29,13 +29,13 @@ func (b *block) sweep(s *study.Sweep) *trace.Difference {
 	if d := check("the sweep", ungroup(strings.TrimSuffix(b.headline, "s"))+"s", strings.Join(axes, " by ")+" "+decimal(s.Cells)+" cells"); d != nil {
 		return d
 	}
-	if rows := table(b.body, sliceHead(), 0); rows != nil {
+	if rows := table(b.body, sliceHead.re(), 0); rows != nil {
 		return checkSlices(rows, s)
 	}
 	if len(s.Axes) == 2 && len(s.Kept) > 0 {
 		return b.checkMap(s)
 	}
-	if rows := table(b.body, cellHead(), 0); len(rows) > 1 && len(s.Axes) == 1 {
+	if rows := table(b.body, cellHead.re(), 0); len(rows) > 1 && len(s.Axes) == 1 {
 		return checkCells(rows, s)
 	}
 	return unreadable("cells")
@@ -44,7 +44,7 @@ func (b *block) sweep(s *study.Sweep) *trace.Difference {
 // labelled returns the range [from, to) of the axis values, from start on, that a label such as "1..4, 8" stands for.
 func labelled(label string, axis *study.Axis, start int) (from, to int, d *trace.Difference) {
 	from, to = start, start
-	for i, word := range labelValue().FindAllString(label, -1) {
+	for i, word := range labelValue.re().FindAllString(label, -1) {
 		k := slices.IndexFunc(axis.Values[to:], func(v study.Value) bool { return v.Text() == word })
 		if k < 0 {
 			return 0, 0, &trace.Difference{Kind: trace.Value, What: "axis " + axis.Name + " no longer has the value " + word + " in its place"}
@@ -166,7 +166,7 @@ func (b *block) checkMap(s *study.Sweep) *trace.Difference {
 		var row []string
 		next := 0
 		for _, line := range lines[2:] {
-			m := mapRow().FindStringSubmatch(line)
+			m := mapRow.re().FindStringSubmatch(line)
 			if m == nil {
 				continue
 			}
@@ -206,17 +206,17 @@ func checkSign(sign string, c *study.Cell) *trace.Difference {
 }
 
 func (b *block) family(e *study.Explore) *trace.Difference {
-	want := submatch(members(), b.body)
+	want := submatch(members.re(), b.body)
 	if e.Members.Sign() > 0 && (want == "" || !strings.Contains(b.body, " ok in all ")) {
 		return unreadable("counts")
 	}
 	if d := cmp.Or(b.settings(e.Settings), check("members", cmp.Or(want, "0"), grouped(e.Members.String()))); d != nil {
 		return d
 	}
-	if rows := table(b.body, outcomeHead(), 4); len(rows) > 0 && len(rows[0]) == 4 {
+	if rows := table(b.body, outcomeHead.re(), 4); len(rows) > 0 && len(rows[0]) == 4 {
 		return checkOutcomes(rows[1:], e)
 	}
-	m := witness().FindStringSubmatch(b.body)
+	m := witness.re().FindStringSubmatch(b.body)
 	for _, w := range e.Smallest {
 		if m != nil && w.Law.String() == m[1] && w.Run != nil {
 			if d := checkFinals(m[2], w.Run.Record); d != nil {

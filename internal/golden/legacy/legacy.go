@@ -32,11 +32,11 @@ const (
 )
 
 var (
-	colour    = pattern("\x1b\\[[0-9;]*m")
-	heading   = pattern(`\n\n((?:run|sweep|explore)\b(?: ` + literal + `)?)(` + axesLine + `|` + settingsLine + `|)`)
-	lawRow    = pattern(`(?m)^  (?:\S  )?(?:BROKEN|noted) (?:in\s+)?([\d,]+)  +([a-z-]+)`)
-	finalText = pattern(`(?:The\s+final\s+value\s+is|what is left is|the\s+value\s+is\s+still)\s+(` + literal + `)`)
-	resources = pattern(`(?m)^  ([^\s:,]+(?:,\s+[^\s:,]+)*):\s+[A-Z"]`)
+	colour    = pattern{expr: "\x1b\\[[0-9;]*m"}
+	heading   = pattern{expr: `\n\n((?:run|sweep|explore)\b(?: ` + literal + `)?)(` + axesLine + `|` + settingsLine + `|)`}
+	lawRow    = pattern{expr: `(?m)^  (?:\S  )?(?:BROKEN|noted) (?:in\s+)?([\d,]+)  +([a-z-]+)`}
+	finalText = pattern{expr: `(?:The\s+final\s+value\s+is|what is left is|the\s+value\s+is\s+still)\s+(` + literal + `)`}
+	resources = pattern{expr: `(?m)^  ([^\s:,]+(?:,\s+[^\s:,]+)*):\s+[A-Z"]`}
 )
 
 // block is the text of one run, sweep or explore block.
@@ -49,7 +49,7 @@ type block struct {
 // Compare returns the first difference between an old golden with LF line ends and the results of a script, or nil, and all law
 // counts that differ. The trace must be that of file.
 func Compare(golden string, file *study.File, now *trace.Trace) (first *trace.Difference, flips []trace.Flip) {
-	blocks := split(colour().ReplaceAllString(golden, ""))
+	blocks := split(colour.re().ReplaceAllString(golden, ""))
 	for i, it := range file.Items {
 		b := &now.Blocks[i]
 		name := b.Kind
@@ -89,7 +89,7 @@ func Compare(golden string, file *study.File, now *trace.Trace) (first *trace.Di
 }
 
 func split(text string) []block {
-	found := heading().FindAllStringSubmatchIndex(text, -1)
+	found := heading.re().FindAllStringSubmatchIndex(text, -1)
 	blocks := make([]block, len(found))
 	for i, m := range slices.Backward(found) {
 		blocks[i] = block{name: text[m[2]:m[3]], headline: strings.TrimSpace(text[m[4]:m[5]]), body: text[m[1]:]}
@@ -111,7 +111,7 @@ func (b *block) flips(now *trace.Block) []trace.Flip {
 		return nil
 	}
 	counts := map[string]string{}
-	for _, m := range lawRow().FindAllStringSubmatch(b.body, -1) {
+	for _, m := range lawRow.re().FindAllStringSubmatch(b.body, -1) {
 		counts[m[2]] = ungroup(m[1])
 	}
 	var flips []trace.Flip
@@ -148,10 +148,10 @@ func (b *block) settings(now []study.Value) *trace.Difference {
 
 // checkFinals compares the final values that text states. A paragraph about some of several resources starts with their names.
 func checkFinals(text string, rec *engine.Record) *trace.Difference {
-	for _, m := range finalText().FindAllStringSubmatchIndex(text, -1) {
+	for _, m := range finalText.re().FindAllStringSubmatchIndex(text, -1) {
 		want := text[m[2]:m[3]]
 		var names []string
-		for _, start := range resources().FindAllStringSubmatch(text[:m[1]], -1) {
+		for _, start := range resources.re().FindAllStringSubmatch(text[:m[1]], -1) {
 			list := strings.Fields(strings.ReplaceAll(start[1], ",", " "))
 			if slices.ContainsFunc(rec.Program.Resources, func(r engine.Guarded) bool { return slices.Contains(list, r.Name) }) {
 				names = list

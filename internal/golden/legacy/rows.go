@@ -12,15 +12,15 @@ import (
 const maxRows = 5000
 
 var (
-	eventHead = pattern(`(?m)^ +tick  +who  +what$`)
-	roundSize = pattern(`^the (?:(\d+) lines|line) above$`)
-	roundPace = pattern(`^([\d,]+) times, every ([\d,]+) tick`)
-	token     = pattern(`(?:^|votes?, )token (\d+)`)
-	version   = pattern(`^version (\d+)`)
-	newValue  = pattern(`the\s+value\s+is\s+now\s+(` + literal + `)`)
-	sentAt    = pattern(`(?:^|; )sent at (\d+)`)
-	period    = pattern(`(?:asks again|renewed|keepalives) every (\d+)`)
-	agreed    = pattern(`^(?:token \d+, |on )?([\d,]+) of [\d,]+ (?:vote|server)`)
+	eventHead = pattern{expr: `(?m)^ +tick  +who  +what$`}
+	roundSize = pattern{expr: `^the (?:(\d+) lines|line) above$`}
+	roundPace = pattern{expr: `^([\d,]+) times, every ([\d,]+) tick`}
+	token     = pattern{expr: `(?:^|votes?, )token (\d+)`}
+	version   = pattern{expr: `^version (\d+)`}
+	newValue  = pattern{expr: `the\s+value\s+is\s+now\s+(` + literal + `)`}
+	sentAt    = pattern{expr: `(?:^|; )sent at (\d+)`}
+	period    = pattern{expr: `(?:asks again|renewed|keepalives) every (\d+)`}
+	agreed    = pattern{expr: `^(?:token \d+, |on )?([\d,]+) of [\d,]+ (?:vote|server)`}
 )
 
 // row is a row of an event table. It stands for several equal events if to is after from.
@@ -40,7 +40,7 @@ func (r *row) String() string {
 
 // readRows parses the event table and expands rows that say "the 4 lines above repeat".
 func readRows(body string) (rows []row, ok bool) {
-	cells := table(body, eventHead(), 5)
+	cells := table(body, eventHead.re(), 5)
 	if len(cells) == 0 || len(cells[0]) < 4 {
 		return nil, strings.Contains(body, "\n  Nothing happens.")
 	}
@@ -49,7 +49,7 @@ func readRows(body string) (rows []row, ok bool) {
 		if r.from, r.to = span(c[0]); r.from < 0 || r.to < r.from {
 			return nil, false
 		}
-		above, pace := roundSize().FindStringSubmatch(unwrap(r.what)), roundPace().FindStringSubmatch(unwrap(r.detail))
+		above, pace := roundSize.re().FindStringSubmatch(unwrap(r.what)), roundPace.re().FindStringSubmatch(unwrap(r.detail))
 		if above == nil || pace == nil {
 			rows = append(rows, r)
 			continue
@@ -137,19 +137,19 @@ func (r *row) checkDetail(e *trace.Event) (d *trace.Difference) {
 			d = cmp.Or(d, check(subject, want, cmp.Or(got, "0")))
 		}
 	}
-	text := literals().ReplaceAllString(unwrap(r.detail), `""`)
-	stated("token", submatch(token(), text), e.Details.Get("token"))
-	stated("version", submatch(version(), text), e.Details.Get("version"))
-	stated("the value written", submatch(newValue(), r.detail), quote(e.Details.Get("value")))
-	stated("the tick of the send", submatch(sentAt(), text), decimal(e.Tick+number(cmp.Or(e.Details.Get("sent"), "0"))))
-	switch want := submatch(period(), text); e.Outcome {
+	text := literals.re().ReplaceAllString(unwrap(r.detail), `""`)
+	stated("token", submatch(token.re(), text), e.Details.Get("token"))
+	stated("version", submatch(version.re(), text), e.Details.Get("version"))
+	stated("the value written", submatch(newValue.re(), r.detail), quote(e.Details.Get("value")))
+	stated("the tick of the send", submatch(sentAt.re(), text), decimal(e.Tick+number(cmp.Or(e.Details.Get("sent"), "0"))))
+	switch want := submatch(period.re(), text); e.Outcome {
 	case "waiting":
 		stated("the retry period", want, cmp.Or(e.Args.Get("retry"), e.Args.Get("look")))
 	case "granted", "connected":
 		stated("the renewal period", want, cmp.Or(e.Args.Get("watchdog"), e.Args.Get("keepalive")))
 	}
 	if e.Details.Get("unheard")+e.Details.Get("sent") == "" { // otherwise the text counts only some of the answers
-		stated("servers that agreed", ungroup(submatch(agreed(), text)), decimal(int64(len(servers(e.Details.Get("yes"))))))
+		stated("servers that agreed", ungroup(submatch(agreed.re(), text)), decimal(int64(len(servers(e.Details.Get("yes"))))))
 	}
 	return d
 }

@@ -15,14 +15,21 @@ import (
 const literal = `"(?:[^"\\]|\\[\s\S])*"`
 
 var (
-	lineBreak = pattern(`\n *`)
-	literals  = pattern(literal)
-	footnote  = pattern(`^  (and [\d,]+ more |[\d,]+ of [\d,]+ (rows|columns) |Nobody waits )`)
+	lineBreak = pattern{expr: `\n *`}
+	literals  = pattern{expr: literal}
+	footnote  = pattern{expr: `^  (and [\d,]+ more |[\d,]+ of [\d,]+ (rows|columns) |Nobody waits )`}
 )
 
 // pattern compiles on first use, to keep it out of the start-up of every command.
-func pattern(expr string) func() *regexp.Regexp {
-	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr) })
+type pattern struct {
+	expr     string
+	once     sync.Once
+	compiled *regexp.Regexp
+}
+
+func (p *pattern) re() *regexp.Regexp {
+	p.once.Do(func() { p.compiled = regexp.MustCompile(p.expr) })
+	return p.compiled
 }
 
 func submatch(re *regexp.Regexp, text string) string {
@@ -40,12 +47,12 @@ func matches(old, now string) bool {
 	if unwrap(old) == now {
 		return true
 	}
-	expr := strings.ReplaceAll(lineBreak().ReplaceAllString(regexp.QuoteMeta(old), " *"), "…", ".*")
+	expr := strings.ReplaceAll(lineBreak.re().ReplaceAllString(regexp.QuoteMeta(old), " *"), "…", ".*")
 	ok, err := regexp.MatchString("^"+expr+"$", now)
 	return ok && err == nil
 }
 
-func unwrap(s string) string { return lineBreak().ReplaceAllString(s, " ") }
+func unwrap(s string) string { return lineBreak.re().ReplaceAllString(s, " ") }
 
 func quote(s string) string {
 	return `"` + page.Safe(strings.ReplaceAll(strings.ReplaceAll(s, `\`, `\\`), `"`, `\"`)) + `"`
@@ -91,7 +98,7 @@ func table(text string, head *regexp.Regexp, limit int) [][]string {
 	used := map[int]bool{}
 	width := 0
 	for line := range strings.SplitSeq(text[at[0]:], "\n") {
-		if line == "" || footnote().MatchString(line) {
+		if line == "" || footnote.re().MatchString(line) {
 			break
 		}
 		var cells []string
@@ -124,7 +131,7 @@ func table(text string, head *regexp.Regexp, limit int) [][]string {
 
 // cutsLiteral reports whether a column ends inside a quoted text, at two blanks that belong to the text.
 func cutsLiteral(column []string) bool {
-	return strings.Contains(literals().ReplaceAllString(strings.Join(column, "\n"), ""), `"`)
+	return strings.Contains(literals.re().ReplaceAllString(strings.Join(column, "\n"), ""), `"`)
 }
 
 func joinWrapped(columns [][]string) [][]string {
