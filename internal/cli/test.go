@@ -162,6 +162,9 @@ func (a *app) test(ctx context.Context, args []string, f testFlags, all *tests) 
 			return err
 		}
 	}
+	if !f.prune {
+		orphans = a.withoutLoneTraces(orphans)
+	}
 	tested := slices.DeleteFunc(results, func(v *verdict) bool { return v.skipped })
 	*all = tests{tested: tested, orphans: orphans, done: true}
 	if len(tested) == 0 && len(orphans) == 0 && a.worst == ok {
@@ -274,6 +277,19 @@ func findOrphans(layout golden.Layout, args []string, goldens map[string]string)
 	}
 	slices.Sort(all)
 	return slices.Compact(all), nil
+}
+
+// withoutLoneTraces prints a note for traces that have neither script nor golden. They do not fail the test, because removing a script
+// with its golden has always been enough.
+func (a *app) withoutLoneTraces(orphans []string) (goldens []string) {
+	for _, o := range orphans {
+		if filepath.Ext(o) == golden.Ext {
+			goldens = append(goldens, o)
+		} else {
+			a.printf("note  %s: its script is gone; `dlock test --prune` removes it\n", shown(o))
+		}
+	}
+	return goldens
 }
 
 // testAll runs the scripts, several at once, and returns their results in order.
