@@ -58,8 +58,10 @@ func (a *app) shardDone(ctx context.Context, s *source, file *study.File, x *exp
 }
 
 // emit writes the witness that is shown first.
-func (a *app) emit(x *exploration) error {
+func (a *app) emit(ctx context.Context, x *exploration) error {
 	switch {
+	case x.wit == nil && ctx.Err() != nil:
+		return failf(inconclusive, "%s was not written: interrupted before a member that breaks such a law was located", shown(x.emit))
 	case x.wit == nil && a.worst == inconclusive:
 		return failf(inconclusive, "%s was not written: no member that was looked at breaks such a law", shown(x.emit))
 	case x.wit == nil:

@@ -159,7 +159,7 @@ func (a *app) explore(cmd *cobra.Command, args []string, f exploreFlags) error {
 	}
 	var unwritten error
 	if f.emit != "" && a.worst != unusable && f.shard == "" {
-		unwritten = a.emit(x)
+		unwritten = a.emit(cmd.Context(), x)
 	}
 	if f.format == "json" && len(x.files) > 0 {
 		return errors.Join(family.ExploreJSON(a.buffered, x.files, x.laws), unwritten)

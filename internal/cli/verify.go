@@ -12,27 +12,40 @@ import (
 
 	"dlock/dsl/compile"
 	"dlock/internal/enclosure"
+	"dlock/internal/golden/legacy"
 	"dlock/internal/page"
 	"dlock/internal/report"
 	"dlock/internal/report/words"
+	"dlock/internal/scripttest"
+	"dlock/internal/study"
+	"dlock/internal/trace"
 )
 
+// verifyLimit bounds the work that somebody else's transcript can cause: about two million small cells.
+const verifyLimit = 100_000_000
+
 func (a *app) verifyCommand() *cobra.Command {
-	return &cobra.Command{
+	var limit int64
+	cmd := &cobra.Command{
 		Use:   "verify TRANSCRIPT…",
 		Short: "Check that a saved transcript is what its schedule prints",
 		Long: `"dlock run --source" prints a transcript that carries its schedule and its flags. This command runs that schedule again and
-compares the lines. Colours, line ends and blanks at the end of a line do not count.
+compares the lines. Colours, line ends and blanks at the end of a line do not count. If an older dlock worded it differently, its
+results are compared, and the output says which.
 
-Exit code 1 if a transcript differs. One that shows a failed claim is true all the same.`,
+Exit code 1 if a transcript differs, 3 at the work limit. One that shows a failed claim is true all the same.`,
 		Example: `  dlock run scenarios/pause.dlk --source > transcript.txt
   dlock verify transcript.txt`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return errors.New("dlock verify needs a transcript that `dlock run --source` printed, or - for standard input")
 			}
+			if limit < 0 {
+				return errors.New("--limit must be 0 or more")
+			}
 			for _, arg := range args {
-				err := a.verify(cmd.Context(), arg)
+				err := a.verify(cmd.Context(), arg, limit)
+				a.flush()
 				if stopped := cmd.Context().Err(); stopped != nil {
 					return stopped
 				}
@@ -43,9 +56,11 @@ Exit code 1 if a transcript differs. One that shows a failed claim is true all t
 			return nil
 		},
 	}
+	cmd.Flags().Int64Var(&limit, "limit", verifyLimit, "how many steps, events and requests the sweeps of a transcript may take; 0 means no limit")
+	return cmd
 }
 
-func (a *app) verify(ctx context.Context, arg string) error {
+func (a *app) verify(ctx context.Context, arg string, limit int64) error {
 	text, name, err := a.readHolder(arg)
 	if err != nil {
 		return err
@@ -54,16 +69,24 @@ func (a *app) verify(ctx context.Context, arg string) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
-	now, err := a.transcriptOf(ctx, e)
+	file, err := a.runEnclosed(ctx, e, limit)
+	if errors.Is(err, study.ErrWork) {
+		return failf(inconclusive, "%s was not checked: its sweeps take more than %d steps, events and requests; --limit 0 lifts the limit", name, limit)
+	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
+	var b strings.Builder
+	if err := report.Transcript(&b, file, words.Options{Terminal: page.Terminal{Width: e.Width}, Quiet: e.Quiet, Full: e.Full}); err != nil {
+		return err
+	}
+	now := enclosure.Lines(b.String())
 	if slices.Equal(saved, now) {
 		a.printf("ok    %s is what its schedule prints\n", name)
 		return nil
 	}
-	a.end(refuted)
 	if more := len(saved) - len(now); more > 0 && slices.Equal(saved[more:], now) {
+		a.end(refuted)
 		a.printf("FAIL  %s has %s above the transcript, such as a command or a warning; the rest is what its schedule prints\n", name, count(more, "line"))
 		return nil
 	}
@@ -71,9 +94,40 @@ func (a *app) verify(ctx context.Context, arg string) error {
 	for at < min(len(saved), len(now)) && saved[at] == now[at] {
 		at++
 	}
-	a.printf("FAIL  %s differs from what its schedule prints, first in line %d\n", name, at+1)
-	a.printf("      saved  %s\n      now    %s\n", lineOf(saved, at), lineOf(now, at))
+	lines := fmt.Sprintf("first in line %d\n      saved  %s\n      now    %s", at+1, lineOf(saved, at), lineOf(now, at))
+	if e.Wording < scripttest.Wording {
+		return a.verifyOlder(name, strings.Join(saved, "\n")+"\n", e, file, lines)
+	}
+	a.end(refuted)
+	a.printf("FAIL  %s differs from what its schedule prints, %s\n", name, lines)
 	a.printf("      Somebody changed it, or another version of dlock printed it.\n")
+	return nil
+}
+
+// verifyOlder compares the results in a transcript whose wording may be outdated. lines shows the first difference of the texts.
+func (a *app) verifyOlder(name, saved string, e *enclosure.Enclosure, file *study.File, lines string) error {
+	var d *trace.Difference
+	what, checked := "settings, events, final values and law counts", true
+	if e.Quiet || e.Width < legacy.MinWidth {
+		if what = "final values"; e.Quiet {
+			what += " and sweep counts"
+		}
+		d, checked = legacy.CompareVerdicts(saved, e.Quiet, file, trace.Of(file))
+	} else {
+		d, _ = legacy.Compare(saved, file, trace.Of(file))
+	}
+	switch {
+	case d != nil:
+		a.end(refuted)
+		reason := strings.NewReplacer("the golden has no trace, and ", "", "the golden", "the transcript").Replace(d.What)
+		a.printf("FAIL  %s differs from what its schedule prints, %s\n      In its results: %s\n", name, lines, page.Safe(reason))
+		a.printf("      Somebody changed it, or dlock has corrected this result since (docs/upgrading.md).\n")
+	case !checked:
+		return failf(inconclusive, "%s is in an older format and states no result that can be compared; its text differs %s", name, lines)
+	default:
+		a.printf("ok    %s is in an older format; its %s agree with its schedule\n", name, what)
+		a.printf("      Its other text, with verdicts and claims, was not checked. It differs %s\n", lines)
+	}
 	return nil
 }
 
@@ -86,15 +140,15 @@ func lineOf(lines []string, at int) string {
 
 // enclosed gives what dlock run --source prints below a transcript.
 func enclosed(s *source, over []compile.Override, run string, o words.Options) *enclosure.Enclosure {
-	e := &enclosure.Enclosure{File: s.name, Width: o.Width, Run: run, Quiet: o.Quiet, Full: o.Full, Source: string(s.text)}
+	e := &enclosure.Enclosure{File: s.name, Wording: scripttest.Wording, Width: o.Width, Run: run, Quiet: o.Quiet, Full: o.Full, Source: string(s.text)}
 	for _, one := range over {
 		e.Set = append(e.Set, one.Name+"="+one.Value)
 	}
 	return e
 }
 
-// transcriptOf gives the lines that an enclosed schedule prints. It reads no file, whatever name the enclosure has.
-func (a *app) transcriptOf(ctx context.Context, e *enclosure.Enclosure) ([]string, error) {
+// runEnclosed runs an enclosed schedule. It reads no file, whatever name the enclosure has.
+func (a *app) runEnclosed(ctx context.Context, e *enclosure.Enclosure, limit int64) (*study.File, error) {
 	if e.File == "" || e.Width < minWidth || e.Width > maxWidth {
 		return nil, fmt.Errorf("its schedule needs a file name and a width from %d to %d; copy the transcript again", minWidth, maxWidth)
 	}
@@ -115,11 +169,9 @@ func (a *app) transcriptOf(ctx context.Context, e *enclosure.Enclosure) ([]strin
 		}
 		only = []string{e.Run}
 	}
-	file, err := a.study(ctx, s, over, only)
+	file, err := a.studyWith(ctx, s, over, study.Options{Runs: only, RunsOnly: true, MaxWork: limit})
 	if err != nil || file == nil {
 		return nil, cmp.Or(err, faulty)
 	}
-	var b strings.Builder
-	err = report.Transcript(&b, file, words.Options{Terminal: page.Terminal{Width: e.Width}, Quiet: e.Quiet, Full: e.Full})
-	return enclosure.Lines(b.String()), err
+	return file, nil
 }

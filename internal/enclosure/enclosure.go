@@ -3,6 +3,7 @@
 //	Made of this schedule; `dlock verify` checks it
 //	  file "job.dlk"
 //	  width 100
+//	  wording 1
 //	  set "stall=3"
 //	  | at 0 A acquire ttl 10
 //
@@ -24,19 +25,23 @@ const heading = "Made of this schedule; `dlock verify` checks it"
 
 // Enclosure is all that a transcript depends on.
 type Enclosure struct {
-	File   string   // what the schedule was called
-	Width  int      // of the page, in columns
-	Run    string   // the only run that is shown; "" for all
-	Set    []string // NAME=VALUE
-	Quiet  bool
-	Full   bool
-	Source string // the schedule; it comes back with LF as its line ends, and without blanks before them
+	File    string   // what the schedule was called
+	Width   int      // of the page, in columns
+	Wording int      // the version of the transcript's text; 0 from before there was one
+	Run     string   // the only run that is shown; "" for all
+	Set     []string // NAME=VALUE
+	Quiet   bool
+	Full    bool
+	Source  string // the schedule; it comes back with LF as its line ends, and without blanks before them
 }
 
 // String gives the text that follows a transcript.
 func (e *Enclosure) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n%s\n  file %q\n  width %d\n", heading, e.File, e.Width)
+	if e.Wording > 0 {
+		fmt.Fprintf(&b, "  wording %d\n", e.Wording)
+	}
 	if e.Run != "" {
 		fmt.Fprintf(&b, "  run %q\n", e.Run)
 	}
@@ -148,6 +153,8 @@ func read(lines []string) (*Enclosure, error) {
 			e.Set = append(e.Set, text)
 		case "width":
 			e.Width, _ = strconv.Atoi(rest)
+		case "wording":
+			e.Wording, _ = strconv.Atoi(rest)
 		case "quiet":
 			e.Quiet = true
 		case "full":
