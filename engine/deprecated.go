@@ -37,16 +37,7 @@ const (
 	MarkAccepted
 )
 
-// deprecatedWalk is the part of Machine that became walk.Walk.
-type deprecatedWalk struct {
-	// Deprecated: Use walk.Walk.Granted and walk.Walk.Accepted.
-	Marks [2]int64
-	// Deprecated: Use walk.Walk.SetBeliefsAside.
-	BeliefsAside bool
-
-	impl deprecatedWalker
-}
-
+// deprecatedWalker is the part of Machine that became walk.Walk.
 type deprecatedWalker interface {
 	Ran(world *World, rec *Record)
 	SetFields(marks [2]int64, beliefsAside bool)

@@ -4,7 +4,12 @@ package engine
 // once it is warm. Use it from one goroutine.
 type Machine struct {
 	world World
-	deprecatedWalk
+
+	// Deprecated: Use walk.Walk.Granted and walk.Walk.Accepted.
+	Marks [2]int64
+	// Deprecated: Use walk.Walk.SetBeliefsAside.
+	BeliefsAside bool
+	impl         deprecatedWalker
 }
 
 // NewMachine makes a machine without a program.
