@@ -56,13 +56,13 @@ func follow(p *engine.Program, t *times, observed engine.Tick) story {
 				break
 			}
 		}
+		it := w.Remove(0)
+		w.Do(it)
+		f.note(&it)
 		if w.Work++; w.Work > engine.MaxWork || f.rec.Limit != engine.NoLimit {
 			f.notePending(p)
 			return story{needs: max(f.end+t.period+t.unit, observed), limit: w.Now.Tick}
 		}
-		it := w.Remove(0)
-		w.Do(it)
-		f.note(&it)
 	}
 	if f.endless() {
 		return story{needs: max(f.end+t.period+t.unit, observed), ample: max(f.end+quiet+t.unit, observed), limit: engine.Forever}
