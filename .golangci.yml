@@ -72,142 +72,142 @@ linters:
         study:
           list-mode: strict
           files: ["**/internal/study/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/search$]
+          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/study/search$]
         search:
           list-mode: strict
-          files: ["**/internal/search/*.go", "!$test"]
+          files: ["**/internal/study/search/*.go", "!$test"]
           allow: [$gostd, dlock/audit$, dlock/engine$, dlock/engine/walk$]
         promela:
           list-mode: strict
-          files: ["**/internal/promela/*.go", "!$test"]
+          files: ["**/internal/study/promela/*.go", "!$test"]
           allow: [$gostd, dlock/audit$, dlock/dsl/compile$, dlock/engine$]
         page:
           list-mode: strict
-          files: ["**/internal/page/*.go", "!$test"]
+          files: ["**/internal/report/page/*.go", "!$test"]
           allow: [$gostd, github.com/fatih/color, github.com/rivo/uniseg]
         picture:
           list-mode: strict
-          files: ["**/internal/picture/*.go", "**/internal/enclosure/*.go", "!$test"]
-          allow: [$gostd, dlock/internal/page$]
+          files: ["**/internal/report/picture/*.go", "**/internal/share/enclosure/*.go", "!$test"]
+          allow: [$gostd, dlock/internal/report/page$]
         facts:
           list-mode: strict
-          files: ["**/internal/facts/*.go", "!$test"]
+          files: ["**/internal/trace/facts/*.go", "!$test"]
           allow: [$gostd, dlock/audit$, dlock/engine$]
         words:
           list-mode: strict
           files: ["**/internal/report/words/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/page$, dlock/internal/study$]
+          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/report/page$, dlock/internal/study$]
         words-of-run:
           list-mode: strict
           files: ["**/internal/report/run/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/facts$, dlock/internal/page$, dlock/internal/picture$, dlock/internal/report/words$, dlock/internal/study$]
+          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/trace/facts$, dlock/internal/report/page$, dlock/internal/report/picture$, dlock/internal/report/words$, dlock/internal/study$]
         shown:
           list-mode: strict
           files: ["**/internal/report/show/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/facts$, dlock/internal/page$, dlock/internal/picture$, dlock/internal/report/family$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
+          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/trace/facts$, dlock/internal/report/page$, dlock/internal/report/picture$, dlock/internal/report/family$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
         words-of-family:
           list-mode: strict
           files: ["**/internal/report/family/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/page$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
+          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/report/page$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
         words-of-why:
           list-mode: strict
-          files: ["**/internal/report/why/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/facts$, dlock/internal/page$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$, dlock/internal/why$]
+          files: ["**/internal/analysis/why/report/*.go", "!$test"]
+          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/trace/facts$, dlock/internal/report/page$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$, dlock/internal/analysis/why$]
         words-of-margin:
           list-mode: strict
-          files: ["**/internal/report/margin/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/margin$, dlock/internal/numbers$, dlock/internal/page$, dlock/internal/report/words$]
+          files: ["**/internal/analysis/margin/report/*.go", "!$test"]
+          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/analysis/margin$, dlock/internal/source/numbers$, dlock/internal/report/page$, dlock/internal/report/words$]
         export:
           list-mode: strict
           files: ["**/internal/report/export/*.go", "!$test"]
-          allow: [$gostd, dlock/engine$, dlock/internal/page$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
+          allow: [$gostd, dlock/engine$, dlock/internal/report/page$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
         words-of-grade:
           list-mode: strict
-          files: ["**/internal/report/grade/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/engine$, dlock/internal/grade$, dlock/internal/page$, dlock/internal/report/run$, dlock/internal/report/words$]
+          files: ["**/internal/analysis/grade/report/*.go", "!$test"]
+          allow: [$gostd, dlock/dsl$, dlock/engine$, dlock/internal/analysis/grade$, dlock/internal/report/page$, dlock/internal/report/run$, dlock/internal/report/words$]
         words-of-mutate:
           list-mode: strict
-          files: ["**/internal/report/mutate/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/internal/mutate$, dlock/internal/page$, dlock/internal/report/words$]
+          files: ["**/internal/analysis/mutate/report/*.go", "!$test"]
+          allow: [$gostd, dlock/dsl$, dlock/internal/analysis/mutate$, dlock/internal/report/page$, dlock/internal/report/words$]
         report:
           list-mode: strict
           files: ["**/internal/report/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/internal/page$, dlock/internal/report/family$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
+          allow: [$gostd, dlock/dsl$, dlock/internal/report/page$, dlock/internal/report/family$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
         words-of-ci:
           list-mode: strict
           files: ["**/internal/report/ci/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/internal/link$, dlock/internal/page$, dlock/internal/report$]
+          allow: [$gostd, dlock/dsl$, dlock/internal/share/link$, dlock/internal/report/page$, dlock/internal/report$]
         samples:
           list-mode: strict
-          files: ["**/internal/report/reporttest/*.go"]
+          files: ["**/internal/testutil/reporttest/*.go"]
           allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/study$]
         why:
           list-mode: strict
-          files: ["**/internal/why/*.go", "!$test"]
+          files: ["**/internal/analysis/why/*.go", "!$test"]
           allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/study$]
         numbers:
           list-mode: strict
-          files: ["**/internal/numbers/*.go", "!$test"]
+          files: ["**/internal/source/numbers/*.go", "!$test"]
           allow: [$gostd, dlock/dsl$, dlock/dsl/compile$, dlock/engine$]
         margin:
           list-mode: strict
-          files: ["**/internal/margin/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/numbers$]
+          files: ["**/internal/analysis/margin/*.go", "!$test"]
+          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/source/numbers$]
         shrink:
           list-mode: strict
-          files: ["**/internal/shrink/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/numbers$, dlock/internal/study$]
+          files: ["**/internal/analysis/shrink/*.go", "!$test"]
+          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/source/numbers$, dlock/internal/study$]
         mutate:
           list-mode: strict
-          files: ["**/internal/mutate/*.go", "!$test"]
+          files: ["**/internal/analysis/mutate/*.go", "!$test"]
           allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/study$]
         web:
           list-mode: strict
           files: ["**/internal/web/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/internal/page$, dlock/internal/picture$, dlock/internal/report/show$, dlock/scenarios$]
+          allow: [$gostd, dlock/dsl$, dlock/internal/report/page$, dlock/internal/report/picture$, dlock/internal/report/show$, dlock/scenarios$]
         play:
           list-mode: strict
-          files: ["**/internal/play/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/dsl/compile$, dlock/internal/numbers$, dlock/internal/report$, dlock/internal/report/family$, dlock/internal/report/show$, dlock/internal/report/words$, dlock/internal/study$]
+          files: ["**/internal/web/play/*.go", "!$test"]
+          allow: [$gostd, dlock/dsl$, dlock/dsl/compile$, dlock/internal/source/numbers$, dlock/internal/report$, dlock/internal/report/family$, dlock/internal/report/show$, dlock/internal/report/words$, dlock/internal/study$]
         serve:
           list-mode: strict
-          files: ["**/internal/serve/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/internal/play$, dlock/internal/study$, dlock/internal/web$]
+          files: ["**/internal/web/serve/*.go", "!$test"]
+          allow: [$gostd, dlock/dsl$, dlock/internal/web/play$, dlock/internal/study$, dlock/internal/web$]
         wasm:
           list-mode: strict
           files: ["**/cmd/dlock-wasm/*.go"]
-          allow: [$gostd, dlock/internal/play$, dlock/internal/study$]
+          allow: [$gostd, dlock/internal/web/play$, dlock/internal/study$]
         site:
           list-mode: strict
           files: ["**/cmd/dlock-site/*.go", "!$test"]
-          allow: [$gostd, dlock/internal/disk$, dlock/internal/play$, dlock/internal/web$]
+          allow: [$gostd, dlock/internal/disk$, dlock/internal/web/play$, dlock/internal/web$]
         scripttest:
           list-mode: strict
           files: ["**/internal/scripttest/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/engine$, dlock/internal/golden$, dlock/internal/page$, dlock/internal/report$, dlock/internal/report/family$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
+          allow: [$gostd, dlock/dsl$, dlock/engine$, dlock/internal/scripttest/golden$, dlock/internal/report/page$, dlock/internal/report$, dlock/internal/report/family$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
         dlocktest:
           list-mode: strict
           files: ["**/dlocktest/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/dsl/compile$, dlock/internal/golden$, dlock/internal/page$, dlock/internal/report$, dlock/internal/scripttest$, dlock/internal/study$]
+          allow: [$gostd, dlock/dsl$, dlock/dsl/compile$, dlock/internal/scripttest/golden$, dlock/internal/report/page$, dlock/internal/report$, dlock/internal/scripttest$, dlock/internal/study$]
         lsp:
           list-mode: strict
           files: ["**/internal/lsp/*.go", "!$test"]
           allow: [$gostd, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/report/run$, dlock/internal/study$, github.com/sourcegraph/jsonrpc2$]
         document:
           list-mode: strict
-          files: ["**/internal/document/*.go", "!$test"]
+          files: ["**/internal/scripttest/doctest/*.go", "!$test"]
           allow: [$gostd]
         golden:
           list-mode: strict
-          files: ["**/internal/golden/*.go", "!$test"]
+          files: ["**/internal/scripttest/golden/*.go", "!$test"]
           allow: [$gostd, github.com/rogpeppe/go-internal/diff$]
         grade:
           list-mode: strict
-          files: ["**/internal/grade/*.go", "!$test"]
+          files: ["**/internal/analysis/grade/*.go", "!$test"]
           allow: [$gostd, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/study$]
         link:
           list-mode: strict
-          files: ["**/internal/link/*.go", "!$test"]
+          files: ["**/internal/share/link/*.go", "!$test"]
           allow: [$gostd, dlock/dsl$]
         disk:
           list-mode: strict
@@ -222,24 +222,24 @@ linters:
             - dlock/audit$ # the names of the laws
             - dlock/engine$
             - dlock/internal/disk$
-            - dlock/internal/document$
-            - dlock/internal/enclosure$
-            - dlock/internal/golden$
-            - dlock/internal/grade$
-            - dlock/internal/link$
+            - dlock/internal/scripttest/doctest$
+            - dlock/internal/share/enclosure$
+            - dlock/internal/scripttest/golden$
+            - dlock/internal/analysis/grade$
+            - dlock/internal/share/link$
             - dlock/internal/lsp$
-            - dlock/internal/margin$
-            - dlock/internal/mutate$
-            - dlock/internal/page$
-            - dlock/internal/picture$
-            - dlock/internal/promela$
+            - dlock/internal/analysis/margin$
+            - dlock/internal/analysis/mutate$
+            - dlock/internal/report/page$
+            - dlock/internal/report/picture$
+            - dlock/internal/study/promela$
             - dlock/internal/report # with the words of each command
             - dlock/internal/scripttest$
-            - dlock/internal/serve$
-            - dlock/internal/shrink$
+            - dlock/internal/web/serve$
+            - dlock/internal/analysis/shrink$
             - dlock/internal/study$
             - dlock/internal/web$
-            - dlock/internal/why$
+            - dlock/internal/analysis/why$
             - dlock/scenarios$ # the examples, embedded
             - github.com/rogpeppe/go-internal/diff$
             - github.com/spf13/cobra
@@ -251,14 +251,14 @@ linters:
           allow: [$gostd, dlock/internal/cli$]
         colour:
           list-mode: lax
-          files: ["!**/internal/page/palette.go", "!$test"]
+          files: ["!**/internal/report/page/palette.go", "!$test"]
           deny:
             - pkg: github.com/fatih/color
               desc: only the palette knows colours
         # A page will carry the core as WASM: it stays small and silent. `.ci/run` checks the indirect imports too.
         core:
           list-mode: lax
-          files: ["**/dsl/**/*.go", "**/engine/*.go", "**/engine/walk/*.go", "**/audit/*.go", "**/internal/study/*.go", "**/internal/search/*.go", "**/internal/page/*.go", "**/internal/facts/*.go", "**/internal/link/*.go", "**/internal/report/**/*.go", "!**/reporttest/*.go", "!$test"]
+          files: ["**/dsl/**/*.go", "**/engine/*.go", "**/engine/walk/*.go", "**/audit/*.go", "**/internal/study/*.go", "**/internal/study/search/*.go", "**/internal/report/page/*.go", "**/internal/trace/facts/*.go", "**/internal/share/link/*.go", "**/internal/report/**/*.go", "!**/reporttest/*.go", "!$test"]
           deny:
             - pkg: github.com/spf13
               desc: the command line is internal/cli's
@@ -360,7 +360,7 @@ linters:
       - linters: [forbidigo]
         path: _test\.go$
       - linters: [forbidigo]
-        path: ^internal/report/reporttest/
+        path: ^internal/testutil/reporttest/
       - linters: [forbidigo]
         path: ^cmd/[a-z-]+/main\.go$
       - linters: [forbidigo]

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"dlock/engine"
-	"dlock/internal/randprog"
+	"dlock/internal/testutil/randprog"
 )
 
 // crowd makes a record of n promises on five servers: rounds in which every server promises to the next client, each

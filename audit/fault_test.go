@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"dlock/engine"
-	"dlock/internal/effort"
-	"dlock/internal/randprog"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
 )
 
 // twoGrants makes a record in which client 0 is granted the lock before client 1, both write once under their promises, and 0 is the last.

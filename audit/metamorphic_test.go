@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"dlock/engine"
-	"dlock/internal/effort"
-	"dlock/internal/randprog"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
 )
 
 // Changes of a schedule whose effect is known without knowing what the schedule does.

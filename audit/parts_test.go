@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"dlock/engine"
-	"dlock/internal/effort"
-	"dlock/internal/randprog"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
 )
 
 // TestPartsAgreeWithTheTwins judges random programs of several locks part by part, and checks the sum.

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"dlock/engine"
-	"dlock/internal/effort"
-	"dlock/internal/randprog"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
 )
 
 // A release that takes effect at a server ends all that the server has promised its client by then. Leases under a shared

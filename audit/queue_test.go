@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"dlock/engine"
-	"dlock/internal/effort"
-	"dlock/internal/randprog"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
 )
 
 // TestNobodyStandsBeforeAFreeLock looks at every tick at who is the first in the queue: after it the lock is not free for a client

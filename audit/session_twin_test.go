@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"dlock/engine"
-	"dlock/internal/randprog"
+	"dlock/internal/testutil/randprog"
 )
 
 // twinOutlived gives the moment at which keepalives have moved a quorum of an attempt's leases although its client was down.

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"dlock/engine"
-	"dlock/internal/effort"
-	"dlock/internal/randprog"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
 )
 
 // The twins say each law once more, slowly and straight from its definition: all pairs, every moment, no memory. They

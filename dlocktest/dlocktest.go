@@ -19,8 +19,8 @@ import (
 	"testing"
 
 	"dlock/dsl/compile"
-	"dlock/internal/golden"
 	"dlock/internal/scripttest"
+	"dlock/internal/scripttest/golden"
 )
 
 // Run tests every schedule that a pattern of [filepath.Glob] matches, each as a subtest. A test fails if the schedule has errors, if a

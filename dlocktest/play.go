@@ -8,8 +8,8 @@ import (
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
-	"dlock/internal/page"
 	"dlock/internal/report"
+	"dlock/internal/report/page"
 	"dlock/internal/study"
 )
 

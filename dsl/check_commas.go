@@ -6,7 +6,7 @@ import (
 
 	"github.com/alecthomas/participle/v2/lexer"
 
-	"dlock/internal/thousands"
+	"dlock/internal/source/thousands"
 )
 
 // groupedNumbers returns what looks like a number with thousands separators, outside texts and comments. Offsets are those of the file.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/alecthomas/participle/v2/lexer"
 
-	"dlock/internal/thousands"
+	"dlock/internal/source/thousands"
 )
 
 // Format writes a file in the one form that the language has. It changes white space and leading zeros and nothing else:

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // hostileTexts returns texts that are made to be slow: each would be quadratic, or deep, for a front end that is not careful.

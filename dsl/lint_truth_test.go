@@ -9,7 +9,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // lintBait returns a small schedule that is likely to get warnings.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"dlock/dsl"
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 func TestShellFile(t *testing.T) {

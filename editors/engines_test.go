@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"dlock/dsl"
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 	"dlock/scenarios"
 )
 

@@ -1,6 +1,6 @@
 package engine
 
-import "dlock/internal/walkhook"
+import "dlock/internal/sim/walkhook"
 
 // ForkKind is the kind of a choice.
 //

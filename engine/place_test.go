@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"dlock/engine"
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // A server that looks through many leases for each request reaches the limit of requests sooner: a run has to end within seconds.

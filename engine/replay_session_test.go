@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"dlock/engine"
-	"dlock/internal/randprog"
+	"dlock/internal/testutil/randprog"
 )
 
 // TestTheRecordExplainsSessions follows the sessions a second time, by what landed at each server: a session lives for its ttl after

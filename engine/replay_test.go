@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"dlock/engine"
-	"dlock/internal/effort"
-	"dlock/internal/randprog"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
 )
 
 // The record explains the state: what the engine reported of values, versions, tokens, votes and the resource's decisions

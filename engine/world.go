@@ -3,7 +3,7 @@ package engine
 import "slices"
 
 // World is the state of a schedule between two pieces of work. Machine runs one from start to end. Package walk goes through
-// the schedules of a family instead, and for it the world lies open; internal/horizon steps through a run too. A walk reads and
+// the schedules of a family instead, and for it the world lies open; internal/sim/horizon steps through a run too. A walk reads and
 // sets these fields, and calls
 //   - Begin, Again, Clear and Finish, to lay out a world and to close its record;
 //   - Push, Remove and Do, to do what the queue holds in another order;

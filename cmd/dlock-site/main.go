@@ -17,8 +17,8 @@ import (
 	"strings"
 
 	"dlock/internal/disk"
-	"dlock/internal/play"
 	"dlock/internal/web"
+	"dlock/internal/web/play"
 )
 
 func main() {

@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/webtest"
 	"dlock/internal/web"
-	"dlock/internal/web/webtest"
 )
 
 // What a visitor waits for, in bytes. The core has the size that Go's compiler gives it.

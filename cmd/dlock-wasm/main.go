@@ -10,8 +10,8 @@ import (
 	"runtime/debug"
 	"syscall/js"
 
-	"dlock/internal/play"
 	"dlock/internal/study"
+	"dlock/internal/web/play"
 )
 
 func main() {

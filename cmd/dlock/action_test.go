@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // TestAction does what the GitHub action of this repository does in somebody else's.

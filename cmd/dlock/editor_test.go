@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // What a person does first in Neovim: open a file, see its errors, mend one, and put the file into the standard layout.

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // An interrupt that comes while a huge file is parsed, compiled or run is answered at once, by every command.

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // The program is killed at random moments while it writes. Every file is then the old one or the new one, whole, and the

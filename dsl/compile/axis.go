@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"dlock/dsl"
-	"dlock/internal/thousands"
+	"dlock/internal/source/thousands"
 )
 
 // Axis is one dimension of a sweep with all of its values.

@@ -9,7 +9,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/horizon"
+	"dlock/internal/sim/horizon"
 )
 
 // Family is what an explore block ranges over. Its members are the combinations of its holes' values that "where" lets

@@ -10,7 +10,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // explored compiles a schedule with an explore block that has the given lines, and gives its plan.

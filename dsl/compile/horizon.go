@@ -3,7 +3,7 @@ package compile
 import (
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/horizon"
+	"dlock/internal/sim/horizon"
 )
 
 // BindShort is Bind without the simulation that finds the end of the story: a default horizon has its least value. A caller that runs many

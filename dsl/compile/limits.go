@@ -2,7 +2,7 @@ package compile
 
 import (
 	"dlock/engine"
-	"dlock/internal/horizon"
+	"dlock/internal/sim/horizon"
 )
 
 // The limits of values. Like those of a file, they are checked before anything of their size is allocated.

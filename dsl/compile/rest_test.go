@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"dlock/dsl"
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 func TestRestFindsValuesBesideOtherFaults(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // A schedule is refused exactly if a client that is up has a step in its pause, as found by going through it tick by tick. Of

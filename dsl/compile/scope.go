@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"dlock/dsl"
-	"dlock/internal/thousands"
+	"dlock/internal/source/thousands"
 )
 
 // origin says where a name's value comes from.

@@ -3,7 +3,7 @@ package walk
 
 import (
 	"dlock/engine"
-	"dlock/internal/walkhook"
+	"dlock/internal/sim/walkhook"
 )
 
 //nolint:gochecknoinits // the engine cannot import this package

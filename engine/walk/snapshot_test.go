@@ -6,8 +6,8 @@ import (
 
 	"dlock/engine"
 	"dlock/engine/walk"
-	"dlock/internal/effort"
-	"dlock/internal/randprog"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
 )
 
 // A walk that is restored from its own snapshot before every piece of work comes to the same end as one that runs

@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"dlock/internal/golden"
+	"dlock/internal/scripttest/golden"
 )
 
 // answer is a file that somebody handed in. Nobody who did is passed over: what cannot be graded has its fault.

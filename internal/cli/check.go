@@ -13,9 +13,9 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/internal/disk"
-	"dlock/internal/lineend"
 	"dlock/internal/report"
 	"dlock/internal/report/ci"
+	"dlock/internal/source/lineend"
 	"dlock/internal/study"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"dlock/dsl"
-	"dlock/internal/lineend"
+	"dlock/internal/source/lineend"
 )
 
 func TestLayoutDifference(t *testing.T) {

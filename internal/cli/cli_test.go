@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // invoke runs a command line in the working directory.

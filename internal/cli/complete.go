@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"dlock/dsl"
-	"dlock/internal/golden"
+	"dlock/internal/scripttest/golden"
 )
 
 // complete offers fixed words for a flag.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/document"
+	"dlock/internal/scripttest/doctest"
 )
 
 func TestDocumentsShowWhatCommandsPrint(t *testing.T) {
@@ -69,7 +69,7 @@ func TestReadmeSetUp(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	doc, err := document.Read(string(text))
+	doc, err := doctest.Read(string(text))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,10 +13,10 @@ import (
 
 	"dlock/dsl"
 	"dlock/internal/disk"
-	"dlock/internal/document"
-	"dlock/internal/golden"
 	"dlock/internal/report"
 	"dlock/internal/scripttest"
+	"dlock/internal/scripttest/doctest"
+	"dlock/internal/scripttest/golden"
 )
 
 const documentExt = ".md"
@@ -115,7 +115,7 @@ func (d *documentTest) test(v *verdict, recording bool) ([]byte, error) {
 	if len(text) > dsl.MaxFileSize { // the rest was not read: it would go untested, and --update would drop it
 		return nil, fmt.Errorf("a document may have at most %d MiB; split it", dsl.MaxFileSize>>20)
 	}
-	doc, err := document.Read(string(text))
+	doc, err := doctest.Read(string(text))
 	if err != nil {
 		return nil, err
 	}
@@ -186,7 +186,7 @@ func (d *documentTest) copy(name string) error {
 // run gives the lines that a command prints on either stream. Only dlock and cat are run.
 func (d *documentTest) run(command string) ([]string, error) {
 	command, wantsCode := strings.CutSuffix(command, "; echo $?")
-	args, err := document.Words(strings.Replace(command, "go run ./cmd/dlock ", "dlock ", 1))
+	args, err := doctest.Words(strings.Replace(command, "go run ./cmd/dlock ", "dlock ", 1))
 	if err != nil {
 		return nil, err
 	}
@@ -209,7 +209,7 @@ func (d *documentTest) run(command string) ([]string, error) {
 	default:
 		return nil, errors.New("only dlock and cat are run")
 	}
-	lines := document.Trimmed(strings.Split(out.String(), "\n"))
+	lines := doctest.Trimmed(strings.Split(out.String(), "\n"))
 	if wantsCode {
 		return append(lines, fmt.Sprint(code)), nil
 	}

@@ -16,8 +16,8 @@ import (
 
 	"dlock/dsl"
 	"dlock/internal/disk"
-	"dlock/internal/golden"
 	"dlock/internal/report"
+	"dlock/internal/scripttest/golden"
 	"dlock/scenarios"
 )
 

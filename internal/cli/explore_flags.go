@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"dlock/internal/golden"
+	"dlock/internal/scripttest/golden"
 	"dlock/internal/study"
 )
 

@@ -16,12 +16,12 @@ import (
 
 	"dlock/audit"
 	"dlock/dsl"
-	"dlock/internal/effort"
-	"dlock/internal/randprog"
-	"dlock/internal/randtext"
 	"dlock/internal/report/family"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
+	"dlock/internal/testutil/randtext"
 )
 
 // families are schedules with holes of every kind: late ones and others, in lines that may be there, with and without

@@ -14,9 +14,9 @@ import (
 
 	"dlock/dsl"
 	"dlock/internal/disk"
-	"dlock/internal/enclosure"
-	"dlock/internal/link"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
+	"dlock/internal/share/enclosure"
+	"dlock/internal/share/link"
 )
 
 func (a *app) openCommand() *cobra.Command {

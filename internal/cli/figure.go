@@ -13,7 +13,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/internal/disk"
-	"dlock/internal/picture"
+	"dlock/internal/report/picture"
 	"dlock/internal/report/run"
 	"dlock/internal/study"
 )

@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"dlock/dsl/compile"
-	"dlock/internal/grade"
-	sheet "dlock/internal/report/grade"
+	"dlock/internal/analysis/grade"
+	sheet "dlock/internal/analysis/grade/report"
 	"dlock/internal/study"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 const gradedBy = "at 0 A acquire ttl 9\nat 1 A append \"A\"\nexpect final \"A\"\nexpect at 1 A accepted\n"

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 
 	"github.com/spf13/cobra"
 )

@@ -17,10 +17,10 @@ import (
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
-	"dlock/internal/golden"
-	"dlock/internal/link"
-	"dlock/internal/picture"
 	"dlock/internal/report"
+	"dlock/internal/report/picture"
+	"dlock/internal/scripttest/golden"
+	"dlock/internal/share/link"
 	"dlock/internal/study"
 	"dlock/internal/web"
 )

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // interrupting interrupts this process while its text is read, and lets the command wait for longer than patience.

@@ -10,8 +10,8 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
-	"dlock/internal/margin"
-	marginpage "dlock/internal/report/margin"
+	"dlock/internal/analysis/margin"
+	marginpage "dlock/internal/analysis/margin/report"
 )
 
 func (a *app) marginCommand() *cobra.Command {

@@ -13,8 +13,8 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/internal/report/family"
+	"dlock/internal/source/thousands"
 	"dlock/internal/study"
-	"dlock/internal/thousands"
 )
 
 func (a *app) matrixCommand() *cobra.Command {

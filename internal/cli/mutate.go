@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"dlock/internal/mutate"
-	mutatepage "dlock/internal/report/mutate"
+	"dlock/internal/analysis/mutate"
+	mutatepage "dlock/internal/analysis/mutate/report"
 )
 
 func (a *app) mutateCommand() *cobra.Command {

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"dlock/internal/disk"
-	"dlock/internal/golden"
+	"dlock/internal/scripttest/golden"
 )
 
 // starter is what dlock new writes. What stands above the title describes the schedule in every transcript.

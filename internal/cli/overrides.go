@@ -10,7 +10,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
-	"dlock/internal/thousands"
+	"dlock/internal/source/thousands"
 )
 
 // overrides are the flags that go before what a file says.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"dlock/internal/serve"
+	"dlock/internal/web/serve"
 )
 
 // playPort is where the playground is, so that a page that is open finds dlock again.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"dlock/dsl"
-	"dlock/internal/promela"
 	"dlock/internal/study"
+	"dlock/internal/study/promela"
 )
 
 // exportPromela writes the family of one explore block to standard output, as a model for Spin.

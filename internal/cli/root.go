@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"dlock/dsl"
-	"dlock/internal/golden"
+	"dlock/internal/scripttest/golden"
 )
 
 // command makes a command when it is asked for.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"dlock/internal/link"
+	"dlock/internal/share/link"
 )
 
 func (a *app) shareCommand() *cobra.Command {

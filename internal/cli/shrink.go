@@ -11,9 +11,9 @@ import (
 
 	"dlock/audit"
 	"dlock/dsl"
+	"dlock/internal/analysis/shrink"
 	"dlock/internal/disk"
 	"dlock/internal/report/words"
-	"dlock/internal/shrink"
 )
 
 func (a *app) shrinkCommand() *cobra.Command {

@@ -6,7 +6,7 @@ import (
 
 	"golang.org/x/term"
 
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 )
 

@@ -15,7 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"dlock/internal/disk"
-	"dlock/internal/picture"
+	"dlock/internal/report/picture"
 	"dlock/internal/web"
 )
 

@@ -13,9 +13,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"dlock/dsl"
-	"dlock/internal/golden"
 	"dlock/internal/report"
 	"dlock/internal/scripttest"
+	"dlock/internal/scripttest/golden"
 )
 
 // testFlags are those of dlock test.

@@ -8,9 +8,9 @@ import (
 	"slices"
 
 	"dlock/dsl/compile"
-	"dlock/internal/golden"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/scripttest"
+	"dlock/internal/scripttest/golden"
 )
 
 // verdict is what came of one script under test.

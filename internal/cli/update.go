@@ -8,8 +8,8 @@ import (
 
 	"dlock/dsl/compile"
 	"dlock/internal/disk"
-	"dlock/internal/golden"
 	"dlock/internal/scripttest"
+	"dlock/internal/scripttest/golden"
 )
 
 // recordable finds before anything runs a golden that --update could not write. Scripts that the filter leaves out do not

@@ -11,12 +11,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"dlock/dsl/compile"
-	"dlock/internal/enclosure"
-	"dlock/internal/golden/legacy"
-	"dlock/internal/page"
 	"dlock/internal/report"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/scripttest"
+	"dlock/internal/scripttest/golden/legacy"
+	"dlock/internal/share/enclosure"
 	"dlock/internal/study"
 	"dlock/internal/trace"
 )

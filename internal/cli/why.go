@@ -12,10 +12,10 @@ import (
 	"dlock/audit"
 	"dlock/dsl"
 	"dlock/engine"
-	whypage "dlock/internal/report/why"
-	"dlock/internal/rerun"
+	"dlock/internal/analysis/why"
+	whypage "dlock/internal/analysis/why/report"
+	"dlock/internal/sim/rerun"
 	"dlock/internal/study"
-	"dlock/internal/why"
 )
 
 func (a *app) whyCommand() *cobra.Command {

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 	"dlock/scenarios"
 )
 

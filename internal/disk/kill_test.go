@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // writerEnv names the folder in which this binary, run again, writes until it is killed.

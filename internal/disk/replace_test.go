@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 func write(t *testing.T, name, text string) {

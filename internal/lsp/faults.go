@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"dlock/dsl"
-	"dlock/internal/lineend"
+	"dlock/internal/source/lineend"
 )
 
 func (a *analysis) diagnostics() []diagnostic {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 	"dlock/scenarios"
 )
 

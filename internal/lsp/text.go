@@ -8,7 +8,7 @@ import (
 	"unicode/utf16"
 
 	"dlock/dsl"
-	"dlock/internal/lineend"
+	"dlock/internal/source/lineend"
 )
 
 // text is a file as an editor has it, in lines without their ends.

@@ -6,11 +6,11 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/page"
 	"dlock/internal/report/family"
-	"dlock/internal/report/reporttest"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/testutil/reporttest"
 )
 
 func BenchmarkPause(b *testing.B) {

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"dlock/dsl"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 )
 

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"dlock/dsl"
-	"dlock/internal/page"
-	"dlock/internal/report/reporttest"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
+	"dlock/internal/testutil/reporttest"
 )
 
 // diagnosticAt makes the diagnostic of the first place at which a word stands in a source.

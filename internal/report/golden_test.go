@@ -7,11 +7,11 @@ import (
 	"dlock/audit"
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/page"
 	"dlock/internal/report/family"
-	"dlock/internal/report/reporttest"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/testutil/reporttest"
 )
 
 // faultyWorld has one of everything that can go wrong in it.

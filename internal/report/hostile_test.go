@@ -8,11 +8,11 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/page"
 	"dlock/internal/report/family"
-	"dlock/internal/report/reporttest"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/testutil/reporttest"
 )
 
 // hostile is text that tries to leave its place in every format.

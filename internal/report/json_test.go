@@ -11,9 +11,9 @@ import (
 	"dlock/dsl"
 	"dlock/engine"
 	"dlock/internal/report/family"
-	"dlock/internal/report/reporttest"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/testutil/reporttest"
 )
 
 // keys lists the keys of a JSON object in their order.

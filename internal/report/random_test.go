@@ -11,12 +11,12 @@ import (
 	"dlock/audit"
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/effort"
-	"dlock/internal/page"
-	"dlock/internal/randprog"
-	"dlock/internal/report/reporttest"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
+	"dlock/internal/testutil/reporttest"
 )
 
 var colour = regexp.MustCompile("\x1b\\[[0-9;]*m")

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"dlock/dsl"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 )
 

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"dlock/dsl"
-	"dlock/internal/page"
-	"dlock/internal/report/reporttest"
+	"dlock/internal/report/page"
+	"dlock/internal/testutil/reporttest"
 )
 
 func TestList(t *testing.T) {

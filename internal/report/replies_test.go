@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/effort"
-	"dlock/internal/report/reporttest"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/reporttest"
 )
 
 // What a line says of the servers is what they had done by its tick.

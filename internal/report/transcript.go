@@ -3,8 +3,8 @@ package report
 import (
 	"io"
 
-	"dlock/internal/page"
 	"dlock/internal/report/family"
+	"dlock/internal/report/page"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
 	"dlock/internal/study"

@@ -3,8 +3,8 @@ package scripttest
 import (
 	"fmt"
 
-	"dlock/internal/page"
 	"dlock/internal/report/family"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
 )

@@ -6,8 +6,8 @@ import (
 	"io/fs"
 	"path/filepath"
 
-	"dlock/internal/golden"
-	"dlock/internal/golden/legacy"
+	"dlock/internal/scripttest/golden"
+	"dlock/internal/scripttest/golden/legacy"
 	"dlock/internal/study"
 	"dlock/internal/trace"
 )

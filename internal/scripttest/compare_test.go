@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"dlock/dsl/compile"
-	"dlock/internal/golden"
+	"dlock/internal/scripttest/golden"
 	"dlock/internal/trace"
 )
 

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"strings"
 
-	"dlock/internal/golden"
 	"dlock/internal/report"
 	"dlock/internal/report/run"
+	"dlock/internal/scripttest/golden"
 	"dlock/internal/trace"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"dlock/dsl/compile"
-	"dlock/internal/golden/legacy"
+	"dlock/internal/scripttest/golden/legacy"
 	"dlock/internal/study"
 	"dlock/internal/trace"
 )

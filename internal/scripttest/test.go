@@ -12,10 +12,10 @@ import (
 	"strings"
 
 	"dlock/dsl"
-	"dlock/internal/golden"
-	"dlock/internal/page"
 	"dlock/internal/report"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
+	"dlock/internal/scripttest/golden"
 	"dlock/internal/study"
 	"dlock/internal/trace"
 )

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/golden"
+	"dlock/internal/scripttest/golden"
 	"dlock/internal/trace"
 )
 

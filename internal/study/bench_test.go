@@ -8,7 +8,7 @@ import (
 
 	"dlock/audit"
 	"dlock/dsl"
-	"dlock/internal/search"
+	"dlock/internal/study/search"
 )
 
 // pauseSweep is the schedule of docs/language.md with one sweep over it.

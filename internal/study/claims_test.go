@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"dlock/dsl/compile"
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // Each claim of these scripts carries its verdict in a comment: "ok", "got: what was there instead" or "vacuous: why".

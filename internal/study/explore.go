@@ -8,7 +8,7 @@ import (
 	"dlock/audit"
 	"dlock/dsl/compile"
 	"dlock/engine"
-	"dlock/internal/search"
+	"dlock/internal/study/search"
 )
 
 // Explore is an explore block after its family was searched. Its numbers are exact, for the slices that are done: all of

@@ -8,7 +8,7 @@ import (
 
 	"dlock/audit"
 	"dlock/dsl"
-	"dlock/internal/search"
+	"dlock/internal/study/search"
 )
 
 // deepFamily has times in milliseconds. Its last members, which alone break a law, lie one state deep for each arrival.

@@ -8,7 +8,7 @@ import (
 
 	"dlock/audit"
 	"dlock/dsl"
-	"dlock/internal/search"
+	"dlock/internal/study/search"
 )
 
 // yardstick is the family of docs/explore.md for two clients.

@@ -10,7 +10,7 @@ import (
 
 	"dlock/dsl/compile"
 	"dlock/engine"
-	"dlock/internal/search"
+	"dlock/internal/study/search"
 )
 
 // explorer shares the slices of one family out.

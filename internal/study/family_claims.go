@@ -9,7 +9,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
-	"dlock/internal/search"
+	"dlock/internal/study/search"
 )
 
 // maxSamples is how many members are looked at for whether a claim could have failed.

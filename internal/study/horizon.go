@@ -4,8 +4,8 @@ import (
 	"dlock/audit"
 	"dlock/dsl/compile"
 	"dlock/engine"
-	"dlock/internal/horizon"
-	"dlock/internal/rerun"
+	"dlock/internal/sim/horizon"
+	"dlock/internal/sim/rerun"
 )
 
 // cutoff returns what the horizon cut off a run of b's program; nil if nothing that matters. covered is the result of b.ExtendHorizon.

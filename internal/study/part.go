@@ -12,7 +12,7 @@ import (
 	"slices"
 
 	"dlock/audit"
-	"dlock/internal/search"
+	"dlock/internal/study/search"
 )
 
 // Part is what one process found out about a family: the answer of some of its slices. It is a checkpoint to go on from,

@@ -8,7 +8,7 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/search"
+	"dlock/internal/study/search"
 )
 
 // oldestPartVersion is what the releases cff75b5 and 7c90bd4 both wrote. Such a part does not say which of them made it.

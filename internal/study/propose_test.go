@@ -9,7 +9,7 @@ import (
 	"dlock/audit"
 	"dlock/dsl"
 	"dlock/dsl/compile"
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // bordered is a sweep in which unlocked-write is broken exactly where a formula over x, y and the let z is 0 or more.

@@ -3,7 +3,7 @@ package study_test
 import (
 	"testing"
 
-	"dlock/internal/report/reporttest"
+	"dlock/internal/testutil/reporttest"
 )
 
 func TestRecreateLeavesOneOrderedTokenOnAllLeases(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/rerun"
+	"dlock/internal/sim/rerun"
 )
 
 // Remedy is a change of the world that may keep a schedule from doing harm.

@@ -9,7 +9,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
-	"dlock/internal/rerun"
+	"dlock/internal/sim/rerun"
 )
 
 // Value is a let or a setting with the value that it had in a run or cell.

@@ -3,7 +3,7 @@ package study_test
 import (
 	"testing"
 
-	"dlock/internal/report/reporttest"
+	"dlock/internal/testutil/reporttest"
 )
 
 // The search cannot judge a client that waits behind its own watchdog, and has to leave such a family to the audit.

@@ -12,7 +12,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
-	"dlock/internal/search"
+	"dlock/internal/study/search"
 )
 
 // slicer answers the slices of a family one after the other; use one for each goroutine.

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"dlock/dsl"
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // said is a random schedule that is told twice: with steps, uses and lists of clients, and written out by hand.

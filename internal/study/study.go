@@ -12,7 +12,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
-	"dlock/internal/search"
+	"dlock/internal/study/search"
 )
 
 // Study is a file whose every run and cell is known to be computable.

@@ -12,7 +12,7 @@ import (
 	"dlock/audit"
 	"dlock/dsl/compile"
 	"dlock/engine"
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 func TestSweepClaims(t *testing.T) {

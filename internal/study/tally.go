@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"dlock/audit"
-	"dlock/internal/search"
+	"dlock/internal/study/search"
 )
 
 // MaxWalked is how many members an explore block may have where each has to be walked, unless Options.Limit says otherwise.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"dlock/audit"
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // twin is the world of two clients written a second time, as plainly as possible and sharing no code with the product:

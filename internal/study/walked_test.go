@@ -3,7 +3,7 @@ package study
 import (
 	"testing"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // A family with a word that no snapshot knows is walked, and says the same with --brute.

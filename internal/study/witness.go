@@ -12,7 +12,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
-	"dlock/internal/search"
+	"dlock/internal/study/search"
 )
 
 // Witness is one member of a family.

@@ -13,9 +13,9 @@ import (
 	"dlock/audit"
 	"dlock/dsl/compile"
 	"dlock/engine"
-	"dlock/internal/effort"
-	"dlock/internal/randprog"
 	"dlock/internal/study"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
 )
 
 func ofScript(tb testing.TB, text string) *Trace {

@@ -11,7 +11,7 @@ import (
 	"dlock/internal/report/show"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
-	"dlock/internal/web/webtest"
+	"dlock/internal/testutil/webtest"
 )
 
 // TestInBrowsers writes reports and lets browsers do with them what people do.

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // Two questions that come at once each get their own answer.

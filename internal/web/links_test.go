@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/effort"
-	"dlock/internal/link"
+	"dlock/internal/share/link"
+	"dlock/internal/testutil/effort"
 )
 
 // A page and dlock read each other's links.

@@ -12,7 +12,7 @@ import (
 	"sync"
 
 	"dlock/dsl"
-	"dlock/internal/picture"
+	"dlock/internal/report/picture"
 	"dlock/scenarios"
 )
 

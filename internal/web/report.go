@@ -12,7 +12,7 @@ import (
 	"slices"
 	"strings"
 
-	"dlock/internal/picture"
+	"dlock/internal/report/picture"
 	"dlock/internal/report/show"
 )
 

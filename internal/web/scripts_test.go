@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/effort"
+	"dlock/internal/testutil/effort"
 )
 
 // The modules of a page are joined into one script. It has to be one still when a module gets a new name.

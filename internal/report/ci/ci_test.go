@@ -13,9 +13,9 @@ import (
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
-	"dlock/internal/effort"
 	"dlock/internal/report"
 	"dlock/internal/study"
+	"dlock/internal/testutil/effort"
 )
 
 var update = flag.Bool("update", false, "write the recorded outputs anew")

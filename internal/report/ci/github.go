@@ -8,9 +8,9 @@ import (
 	"sort"
 	"strings"
 
-	"dlock/internal/link"
-	"dlock/internal/page"
 	"dlock/internal/report"
+	"dlock/internal/report/page"
+	"dlock/internal/share/link"
 )
 
 // Annotations writes GitHub's workflow commands, which mark the lines of the scripts that fail. Path says how a file is called from

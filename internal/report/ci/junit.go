@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 )
 
 type jSuites struct {

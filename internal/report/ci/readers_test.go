@@ -13,8 +13,8 @@ import (
 	"testing"
 
 	"dlock/dsl"
-	"dlock/internal/effort"
 	"dlock/internal/report"
+	"dlock/internal/testutil/effort"
 )
 
 func inSub(name string) string { return "sub/" + name }

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"dlock/dsl"
-	"dlock/internal/page"
 	"dlock/internal/report"
+	"dlock/internal/report/page"
 )
 
 // What is used of SARIF 2.1.0, the format in which GitHub and others take what a checker finds.

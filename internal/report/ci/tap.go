@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 )
 
 // TAP writes version 13 of the Test Anything Protocol, a point for each claim and each golden. Readers of version 14

@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"dlock/dsl"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/run"
 	"dlock/internal/study"
 	"dlock/scenarios"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"dlock/engine"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
 	"dlock/internal/study"

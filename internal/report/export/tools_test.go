@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/effort"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/run"
 	"dlock/internal/study"
+	"dlock/internal/testutil/effort"
 )
 
 // sparse is of how many runs the slow tools read one.

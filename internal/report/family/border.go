@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"dlock/audit"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"dlock/audit"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
 	"dlock/internal/study"

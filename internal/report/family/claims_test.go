@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/page"
-	"dlock/internal/report/reporttest"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/testutil/reporttest"
 )
 
 // Slices are counted as members are.

@@ -8,7 +8,7 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
 	"dlock/internal/study"

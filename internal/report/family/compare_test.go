@@ -6,9 +6,9 @@ import (
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
-	"dlock/internal/report/reporttest"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/testutil/reporttest"
 )
 
 // comparedUnder compares a schedule under configurations of one setting each.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
 )

@@ -11,10 +11,10 @@ import (
 	"dlock/audit"
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/page"
-	"dlock/internal/report/reporttest"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/testutil/reporttest"
 )
 
 func memberCounts(counts map[audit.Law]int64) (n [audit.NumLaws]*big.Int) {

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/page"
-	"dlock/internal/report/reporttest"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/testutil/reporttest"
 )
 
 // axisOf is an axis of the values 0 to n-1.

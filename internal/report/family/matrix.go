@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"dlock/audit"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 )
 

@@ -2,9 +2,9 @@ package family
 
 import (
 	"dlock/audit"
-	"dlock/internal/page"
-	"dlock/internal/report/reporttest"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
+	"dlock/internal/testutil/reporttest"
 	"io"
 	"strings"
 	"testing"

@@ -1,9 +1,9 @@
 package family
 
 import (
-	"dlock/internal/report/reporttest"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/testutil/reporttest"
 	"errors"
 	"io"
 	"testing"

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"dlock/audit"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
 	"dlock/internal/study"

@@ -4,8 +4,8 @@ import (
 	"dlock/audit"
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // account says at length what happened to the data of a run and where the fault lies, for a reader who has never heard of

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 func (t *Teller) explainAcquire(e *engine.Event, h *Happening) {

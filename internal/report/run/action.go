@@ -2,8 +2,8 @@ package run
 
 import (
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 	"strings"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // news says, behind an answer, that its client learns by it that it has the lock.

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/report/reporttest"
 	"dlock/internal/report/words"
+	"dlock/internal/testutil/reporttest"
 )
 
 // A client that heard of no grant and learns of its lock by a check is told of as one that has the lock.

@@ -6,9 +6,9 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/trace/facts"
 )
 
 // innocent is the sentence that most runs here come to.

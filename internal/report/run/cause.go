@@ -7,9 +7,9 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/trace/facts"
 )
 
 // because says in a clause what led to a finding, "" where the finding says so itself or where it is not known. It looks one

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/report/reporttest"
 	"dlock/internal/report/words"
+	"dlock/internal/testutil/reporttest"
 )
 
 // A refusal names everybody who is in the way, and a finding everybody who is too many.

@@ -3,8 +3,8 @@ package run
 import (
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // effect names what a `do` asks for, in quotes.

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/report/reporttest"
 	"dlock/internal/report/words"
+	"dlock/internal/testutil/reporttest"
 )
 
 // A verdict says what was done again and why, or that it was not.

@@ -3,8 +3,8 @@ package run
 import (
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // Happened tells one event.

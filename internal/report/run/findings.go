@@ -5,8 +5,8 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // Finding says in one sentence how a law was broken: when, by whom, and what was there before. Of two clients the one

@@ -6,9 +6,9 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/report/reporttest"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/testutil/reporttest"
 )
 
 // blame makes a run with one finding about a small record in which every list has something.

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/report/reporttest"
 	"dlock/internal/report/words"
+	"dlock/internal/testutil/reporttest"
 )
 
 // What a reader has to know of a run stands above its events.

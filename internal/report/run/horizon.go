@@ -2,7 +2,7 @@ package run
 
 import (
 	"dlock/internal/report/words"
-	"dlock/internal/rerun"
+	"dlock/internal/sim/rerun"
 )
 
 // Cutoff says that the horizon decided a result, and what a longer one changes. It returns "" for nil.

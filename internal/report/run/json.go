@@ -2,7 +2,7 @@ package run
 
 import (
 	"dlock/engine"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 )
 

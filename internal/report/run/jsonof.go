@@ -3,9 +3,9 @@ package run
 import (
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/trace/facts"
 )
 
 // Object gives a run as JSON has it.

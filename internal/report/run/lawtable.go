@@ -3,7 +3,7 @@ package run
 import (
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 )
 

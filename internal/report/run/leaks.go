@@ -3,8 +3,8 @@ package run
 import (
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // maxNamed is how many leaks, clients or places a verdict names one by one.

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/page"
-	"dlock/internal/report/reporttest"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
+	"dlock/internal/testutil/reporttest"
 )
 
 // Of several resources each has what happened to it, and a lock is told of once.

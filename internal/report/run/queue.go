@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // queued says where a client stands that waits for its turn; the event is the send of its request.

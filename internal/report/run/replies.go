@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 func (t *Teller) explainAsk(e *engine.Event, h *Happening) {

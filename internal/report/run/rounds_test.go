@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"dlock/engine"
-	"dlock/internal/report/reporttest"
 	"dlock/internal/report/words"
+	"dlock/internal/testutil/reporttest"
 )
 
 // Two clients that give back what the other one wants do the same until the horizon.

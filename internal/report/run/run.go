@@ -3,7 +3,7 @@
 package run
 
 import (
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
 )

@@ -7,9 +7,9 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/page"
-	"dlock/internal/report/reporttest"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
+	"dlock/internal/testutil/reporttest"
 )
 
 // A run's page answers first: its verdict, its claims, what happens, the chart, the broken laws.

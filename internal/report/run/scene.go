@@ -6,11 +6,11 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/facts"
-	"dlock/internal/page"
-	"dlock/internal/picture"
+	"dlock/internal/report/page"
+	"dlock/internal/report/picture"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/trace/facts"
 )
 
 // Scenes gives what a picture of a run shows: one scene, or one for each of several locks.

@@ -9,10 +9,10 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/effort"
-	"dlock/internal/picture"
-	"dlock/internal/randprog"
+	"dlock/internal/report/picture"
 	"dlock/internal/study"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
 )
 
 // A picture of any run can be read, ends where its scene says, and has a flag for each broken law.

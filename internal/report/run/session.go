@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // sessionName names a session by its id; one that has its client's name needs none.

@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"dlock/engine"
-	"dlock/internal/facts"
-	"dlock/internal/page"
-	"dlock/internal/picture"
+	"dlock/internal/report/page"
+	"dlock/internal/report/picture"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // sketches gives what the pictures of a run have in common, for each lock.

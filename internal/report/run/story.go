@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"dlock/engine"
-	"dlock/internal/facts"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // A Happening is one line of a transcript: who did what when, what came of it, and why.

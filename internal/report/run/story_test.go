@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/effort"
-	"dlock/internal/report/reporttest"
 	"dlock/internal/report/words"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/reporttest"
 )
 
 // What servers did and what their client hears of it are told apart.

@@ -5,7 +5,7 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 )
 

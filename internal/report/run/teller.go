@@ -2,9 +2,9 @@ package run
 
 import (
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/trace/facts"
 )
 
 // unaware says that a client goes on believing beyond a tick at which it ceases to hold the lock.

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/report/reporttest"
 	"dlock/internal/report/words"
+	"dlock/internal/testutil/reporttest"
 )
 
 // Sentences with "never" or "free again" are true of the whole run.

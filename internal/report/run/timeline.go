@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"dlock/engine"
-	"dlock/internal/page"
-	"dlock/internal/picture"
+	"dlock/internal/report/page"
+	"dlock/internal/report/picture"
 	"dlock/internal/report/words"
 )
 

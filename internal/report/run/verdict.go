@@ -3,8 +3,8 @@ package run
 import (
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // Verdict says in a sentence or two what happened to the data of a run and where the fault lies. account says the same at

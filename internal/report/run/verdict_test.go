@@ -6,10 +6,10 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/effort"
-	"dlock/internal/randprog"
-	"dlock/internal/report/reporttest"
 	"dlock/internal/study"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
+	"dlock/internal/testutil/reporttest"
 )
 
 // told gives the verdicts of a script's runs, one a line.

@@ -3,9 +3,9 @@ package run
 import (
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/facts"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // explainWrite says why a write was accepted, refused or held back.

@@ -6,7 +6,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
 	"dlock/internal/study"

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"dlock/internal/report/reporttest"
 	"dlock/internal/report/show"
+	"dlock/internal/testutil/reporttest"
 )
 
 func TestAFilePinsItsQuestions(t *testing.T) {

@@ -3,9 +3,9 @@ package show
 import (
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/facts"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // clients gives what each client has and knows: whether it believes that it holds the lock, whether it does, its token and its copy of

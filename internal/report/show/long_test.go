@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"testing"
 
-	"dlock/internal/report/reporttest"
 	"dlock/internal/report/show"
+	"dlock/internal/testutil/reporttest"
 )
 
 // A long run has pictures that follow one another, and each has the ticks of its steps. What a page needs to know grows with the steps,

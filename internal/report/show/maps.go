@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"dlock/internal/page"
 	"dlock/internal/report/family"
+	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
 )

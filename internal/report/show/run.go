@@ -6,12 +6,12 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/facts"
-	"dlock/internal/page"
-	"dlock/internal/picture"
+	"dlock/internal/report/page"
+	"dlock/internal/report/picture"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/trace/facts"
 )
 
 // maxSteps is how many steps a run has on a page: a browser still opens it within two seconds.

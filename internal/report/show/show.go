@@ -4,7 +4,7 @@ package show
 
 import (
 	"dlock/dsl"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
 	"dlock/internal/study"

@@ -12,11 +12,11 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/page"
 	"dlock/internal/report"
-	"dlock/internal/report/reporttest"
+	"dlock/internal/report/page"
 	"dlock/internal/report/show"
 	"dlock/internal/study"
+	"dlock/internal/testutil/reporttest"
 	"dlock/scenarios"
 )
 

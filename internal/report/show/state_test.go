@@ -8,11 +8,11 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/effort"
-	"dlock/internal/randprog"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
 )
 
 // What the cells say at any moment agrees with what the engine noted there for other purposes: the copy that a write was computed from,

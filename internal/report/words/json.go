@@ -4,7 +4,7 @@ import (
 	"dlock/audit"
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/study"
 	"io"
 	"slices"

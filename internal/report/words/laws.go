@@ -3,7 +3,7 @@ package words
 import (
 	"dlock/audit"
 	"dlock/dsl"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"slices"
 	"strings"
 )

@@ -1,6 +1,6 @@
 package words
 
-import "dlock/internal/page"
+import "dlock/internal/report/page"
 
 // Options says for which terminal a text is, and how much it tells.
 type Options struct {

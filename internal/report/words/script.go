@@ -2,7 +2,7 @@ package words
 
 import (
 	"dlock/dsl"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 	"dlock/internal/study"
 	"strings"
 )

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"dlock/engine"
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 )
 
 // Quote writes a value as a string literal of the language.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/internal/page"
+	"dlock/internal/report/page"
 )
 
 func TestQuote(t *testing.T) {

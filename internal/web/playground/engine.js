@@ -1,5 +1,5 @@
 // The two ways to ask dlock: the program that serves this page, or the same code as WASM in a worker. Both take a text and a query,
-// and give the answer that internal/play makes.
+// and give the answer that internal/web/play makes.
 
 /**
  * @typedef {{do: string, file?: string, block?: string}} Query

@@ -40,7 +40,7 @@ export class Search {
   show({error, faults, html, show}) {
     this.said.textContent = error ?? (faults?.some((fault) => fault.severity === 'error') ? 'The text has errors.' : '');
     if (!html) return;
-    this.result.innerHTML = html; // by internal/page, which has made all text harmless
+    this.result.innerHTML = html; // by internal/report/page, which has made all text harmless
     for (const wide of this.result.querySelectorAll('pre, .table')) /** @type {HTMLElement} */ (wide).tabIndex = 0;
     if (!show?.runs.length) return;
     const button = make('button', {type: 'button'}, 'Step through ' + show.runs[0].name);

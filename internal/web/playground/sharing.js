@@ -1,4 +1,4 @@
-// A link that holds the whole text, as internal/link writes it: #1. and the text, packed and in the letters of base64url. What stands
+// A link that holds the whole text, as internal/share/link writes it: #1. and the text, packed and in the letters of base64url. What stands
 // behind the # is sent to nobody.
 
 /** How many bytes a text may have, as in a file. */

@@ -6,7 +6,7 @@ import puppeteer from 'puppeteer-core';
 
 const pages = process.env.DLOCK_PAGES ?? '';
 const shots = process.env.DLOCK_SHOTS;
-if (!shots) throw new Error('DLOCK_SHOTS names the folder of the screenshots: start the tests with `go test -tags long ./internal/web ./internal/serve`');
+if (!shots) throw new Error('DLOCK_SHOTS names the folder of the screenshots: start the tests with `go test -tags long ./internal/web ./internal/web/serve`');
 mkdirSync(shots, {recursive: true});
 
 /** The address of a page that the Go test has written; `name` may go on with a question mark or a number sign. */

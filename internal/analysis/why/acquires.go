@@ -1,0 +1,72 @@
+package why
+
+import (
+	"slices"
+
+	"dlock/engine"
+	"dlock/internal/source/numbers"
+)
+
+// The kinds of changes that take a word away from an acquire, the one that lets a waiter look how it stands, and the one that gives its
+// lease an end.
+const (
+	NoQuorum ChangeKind = "quorum of its own"
+	NoSteal  ChangeKind = "steal"
+	NoGiveUp ChangeKind = "give up"
+	Looks    ChangeKind = "wait every"
+	Ends     ChangeKind = "ttl"
+)
+
+// triedTTL is the ttl that a lease without an end gets in a rerun, as a multiple of numbers.Unit.
+const triedTTL = 10
+
+// spareWords are the words that an acquire can do without, and that it can have: whose line can change, and how.
+var spareWords = []struct {
+	kind  ChangeKind
+	units engine.Tick // the number that the change writes, as a multiple of numbers.Unit
+	has   func(*engine.Step) bool
+	drop  func(*engine.Step, engine.Tick)
+}{
+	{NoQuorum, 0, func(s *engine.Step) bool { return s.Quorum != 0 }, func(s *engine.Step, _ engine.Tick) { s.Quorum = 0 }},
+	{NoSteal, 0, func(s *engine.Step) bool { return s.Steal }, func(s *engine.Step, _ engine.Tick) { s.Steal = false }},
+	{NoGiveUp, 0, func(s *engine.Step) bool { return s.GiveUp > 0 }, func(s *engine.Step, _ engine.Tick) { s.GiveUp = 0 }},
+	{Ends, triedTTL, func(s *engine.Step) bool { return s.TTL == engine.Forever && !s.InSession },
+		func(s *engine.Step, n engine.Tick) { s.TTL = min(s.TTL, n) }},
+	{Looks, 1, func(s *engine.Step) bool { return s.Wait && s.Look == 0 }, func(s *engine.Step, n engine.Tick) { s.Look = n }},
+}
+
+// acquires adds such a change of an acquire of the chain, and of all acquires if several can have it.
+func acquires(rec *engine.Record, chain []Link, out []Change) []Change {
+	p, unit := rec.Program, numbers.Unit(rec.Program)
+	for _, w := range spareWords {
+		lines := map[int32]bool{}
+		for i := range p.Steps {
+			if s := &p.Steps[i]; s.Verb == engine.Acquire && w.has(s) {
+				lines[s.Line] = true
+			}
+		}
+		var tried []int32
+		for _, l := range chain {
+			if l.Kind != LinkEvent || !lines[l.Line] || slices.Contains(tried, l.Line) {
+				continue
+			}
+			tried = append(tried, l.Line)
+			out = append(out, Change{Kind: w.kind, Ticks: w.units * unit, Lock: engine.None, Settings: p.Settings, Line: l.Line, step: rec.Events[l.Index].Step})
+		}
+		if len(lines) > max(len(tried), 1) || len(tried) > 1 {
+			out = append(out, Change{Kind: w.kind, Ticks: w.units * unit, Lock: engine.None, Settings: p.Settings, step: engine.None})
+		}
+	}
+	return out
+}
+
+// without changes the acquires that the change is about.
+func (c *Change) without(steps []engine.Step) {
+	for _, w := range spareWords {
+		for i := range steps {
+			if s := &steps[i]; w.kind == c.Kind && s.Verb == engine.Acquire && (c.Line == 0 || s.Line == c.Line) {
+				w.drop(s, c.Ticks)
+			}
+		}
+	}
+}

@@ -1,0 +1,329 @@
+// Package report says what led to the broken laws of a run, and which changes help, as text and as JSON. It searches for no cause and
+// runs nothing again.
+package report
+
+import (
+	"cmp"
+	"io"
+	"slices"
+	"strings"
+
+	"dlock/audit"
+	"dlock/dsl"
+	"dlock/engine"
+	"dlock/internal/analysis/why"
+	"dlock/internal/report/page"
+	"dlock/internal/report/run"
+	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
+)
+
+// Print writes, for each run, which laws it breaks, the chain of events that led to it, and which changes reruns have shown to
+// help. It returns the first error of w.
+func Print(w io.Writer, s *dsl.Script, runs []Explained, o words.Options) error {
+	return whyPage(s, runs, o.Full).Print(w, o.Terminal)
+}
+
+// Markdown writes what Why writes, as Markdown. It returns the first error of w.
+func Markdown(w io.Writer, s *dsl.Script, runs []Explained, o words.Options) error {
+	return whyPage(s, runs, o.Full).Markdown(w)
+}
+
+// explainer tells of one run what led to its broken laws.
+type explainer struct {
+	*run.Teller
+	explained *Explained // nil in one that only words events
+}
+
+func newExplainer(e *Explained) *explainer { return &explainer{run.Tell(e.Run), e} }
+
+// event gives an event of the run, and who explains it: of several locks and resources the one that it is about.
+func (t *explainer) event(index int32) (*explainer, *engine.Event) {
+	if facts.At(t.Record.Events, index) == nil {
+		return t, nil
+	}
+	of, e := t.Teller.Teller(index)
+	return &explainer{Teller: of}, e
+}
+
+func whyPage(s *dsl.Script, runs []Explained, full bool) *page.Page {
+	p := &page.Page{}
+	p.Title(page.Bold.Say(words.ScriptTitle(s)))
+	for i := range runs {
+		e := &runs[i]
+		p.Heading(page.Bold.Say(words.RunName(e.Run)), page.Say("  "+words.Headline(e.Run)))
+		t := newExplainer(e)
+		switch {
+		case e.Run.Inconclusive():
+			t.verdicts(p)
+		case len(e.Answers) == 0 && e.At != why.Anywhen && len(e.ticks()) > 0:
+			p.Para(page.Say("No law is broken at " + words.Tick(e.At) + ", but at " + words.List(e.ticks(), "and") + "."))
+		case len(e.Answers) == 0 && len(e.Only) > 0:
+			p.Para(page.Good.Say("ok"), page.Say("  "+words.List(words.LawNames(e.Only), "and")+" "+words.Are(len(e.Only))+" not broken."))
+		case len(e.Answers) == 0 && e.Run.Failed():
+			p.Para(page.Say("No law is broken, but not all claims hold."))
+			t.verdicts(p)
+			run.Claims(p, e.Run.Claims, words.Options{})
+		case len(e.Answers) == 0:
+			p.Para(page.Good.Say("ok"), page.Say("  No law is broken."))
+		default:
+			t.verdicts(p)
+			t.answers(p, e.byGravity(), full)
+		}
+	}
+	return p
+}
+
+// ticks gives the first ticks at which the laws that were asked about are broken.
+func (e *Explained) ticks() []string {
+	var at []engine.Tick
+	for i := range e.Run.Audit.Findings {
+		if f := &e.Run.Audit.Findings[i]; len(e.Only) == 0 || slices.Contains(e.Only, f.Law) {
+			at = append(at, f.T)
+		}
+	}
+	slices.Sort(at)
+	at = slices.Compact(at)
+	var out []string
+	for _, t := range at[:min(len(at), 10)] {
+		out = append(out, words.Tick(t))
+	}
+	return out
+}
+
+func (t *explainer) verdicts(p *page.Page) {
+	for _, said := range t.Verdicts() {
+		p.Para(page.Say(said))
+	}
+}
+
+// byGravity gives the answers, that about the gravest law first.
+func (e *Explained) byGravity() []why.Answer {
+	rank := func(l audit.Law) int { return slices.Index(words.Gravest(), l) }
+	answers := slices.Clone(e.Answers)
+	slices.SortStableFunc(answers, func(a, b why.Answer) int { return cmp.Compare(rank(a.Law), rank(b.Law)) })
+	return answers
+}
+
+// answers tells what is broken, what led to it, and what helps.
+func (t *explainer) answers(p *page.Page, answers []why.Answer, full bool) {
+	w := why.Together(answers)
+	var asked []audit.Law
+	p.Section(page.Bold.Say("Laws"))
+	g := p.Table("", "", "", "")
+	for i := range answers {
+		a := &answers[i]
+		asked = append(asked, a.Law)
+		s := t.capital(t.Broken(&a.Finding)) + "."
+		if a.Count > 1 {
+			s += " This is one of " + words.Number(a.Count) + "."
+			if a.First {
+				s = strings.Replace(s, "is one of", "is the first of", 1)
+			}
+			if a.Next != engine.Forever {
+				s += " `--at " + words.Number(a.Next) + "` explains the next one."
+			}
+		}
+		g.Row(page.Say(a.Law.Sign()), words.BrokenWord(a.Law, ""), page.Say(a.Law.String()), page.Say(s))
+	}
+	p.Section(page.Bold.Say("What led to it"))
+	head := []string{">tick", ">line", "breaks", "event"}
+	if full {
+		head = []string{">tick", ">line", "leads to", "breaks", "event"}
+	}
+	chain := p.Table(head...)
+	for i := 0; i < len(w.Chain); i++ {
+		c, from, said := &w.Chain[i], w.Chain[i].At.Tick, t.link(&w.Chain[i].Link)
+		for i+1 < len(w.Chain) && t.repeats(c, &w.Chain[i+1]) && t.link(&w.Chain[i+1].Link) == said {
+			i++
+			c = &w.Chain[i]
+		}
+		row := []page.Span{page.Say(words.Stretch(from, c.At.Tick)), page.Say(words.PlaceOf(t.Record.Program, c.Line).String()), page.Bad.Say(words.Signs(c.Breaks)), page.Say(said)}
+		if full {
+			row = slices.Insert(row, 2, page.Say(words.Signs(c.Leads)))
+		}
+		chain.Row(row...)
+	}
+	t.remedies(p, &w, asked, full)
+}
+
+// repeats tells whether two events of a chain are repetitions of one every line that lead to the same.
+func (t *explainer) repeats(a, b *why.Cause) bool {
+	if a.Kind != why.LinkEvent || b.Kind != why.LinkEvent || len(a.Breaks)+len(b.Breaks) > 0 || !slices.Equal(a.Leads, b.Leads) {
+		return false
+	}
+	of, x := t.event(a.Index)
+	_, y := t.event(b.Index)
+	return x != nil && y != nil && x.Step == y.Step && x.Client == y.Client && of.Regular(x) && of.Regular(y)
+}
+
+// capital starts a sentence, unless it starts with a name: a client's, which may differ from another's in nothing but its
+// capitals, or a server's.
+func (t *explainer) capital(s string) string {
+	n := strings.IndexFunc(s, func(r rune) bool {
+		return r != '_' && (r < '0' || r > '9') && (r < 'A' || r > 'Z') && (r < 'a' || r > 'z')
+	})
+	if n < 0 {
+		n = len(s)
+	}
+	if n == 0 || s[0] < 'a' || s[0] > 'z' || strings.TrimRight(s[:n], "0123456789") == "s" || t.isName(s[:n]) {
+		return s
+	}
+	return strings.ToUpper(s[:1]) + s[1:]
+}
+
+// isName tells whether a word is the name of a client, a lock or a resource.
+func (t *explainer) isName(word string) bool {
+	p := t.Record.Program
+	if p.Whole != nil {
+		p = p.Whole
+	}
+	return slices.Contains(p.Clients, word) || slices.ContainsFunc(p.Locks, func(l engine.Lock) bool { return l.Name == word }) ||
+		slices.ContainsFunc(p.Resources, func(r engine.Guarded) bool { return r.Name == word })
+}
+
+// link words one event of a chain as a sentence.
+func (t *explainer) link(l *why.Link) string {
+	of := &explainer{Teller: t.Part(l.Of)}
+	switch l.Kind {
+	case why.LinkHold:
+		h := facts.At(of.Audit.Holders, l.Index)
+		if h == nil {
+			return ""
+		}
+		return t.Client(h.Client) + "'s leases end: it held " + of.Lock() + " " + words.During(h.Start, h.End) + "." + words.Prefixed(" It ", of.stillBelieves(h.Client, h.End))
+	case why.LinkLease:
+		l := facts.At(of.Record.Leases, l.Index)
+		if l == nil {
+			return ""
+		}
+		how := " ends"
+		switch l.Ended {
+		case engine.RanOut:
+			how = " runs out"
+		case engine.BySteal:
+			how = " is stolen, although it lives"
+		case engine.ByTakeover:
+			how = " is taken over: " + cmp.Or(of.Watched([]int32{l.Server}, l.End), "the next client judges that it is over")
+		case engine.ByOther:
+			how = " is freed by another client: the server does not check the owner"
+		}
+		return t.Client(l.Client) + "'s " + of.lease() + " on " + words.Server(l.Server) + how + "."
+	default:
+		if of, e := t.event(l.Index); e != nil {
+			return t.capital(of.sentence(e)) + "."
+		}
+		return ""
+	}
+}
+
+// lease gives the word for a lease: of several locks it has the name.
+func (t *explainer) lease() string {
+	if t.Resource() != "" {
+		return t.Lock() + " lease"
+	}
+	return "lease"
+}
+
+// stillBelieves says that a client goes on believing after its hold has ended.
+func (t *explainer) stillBelieves(client int32, end engine.Tick) string {
+	for i := range t.Record.Beliefs {
+		b := &t.Record.Beliefs[i]
+		if b.Client != client || b.Start.Tick >= end || b.End.Tick <= end {
+			continue
+		}
+		if t.Paused(client, end) {
+			return "is paused and cannot know."
+		}
+		if b.End.Tick == engine.Forever {
+			return "still believes that it holds it."
+		}
+		return "believes until " + words.Tick(b.End.Tick) + " that it holds it."
+	}
+	return ""
+}
+
+// sentence words an event with what came of it and why.
+func (t *explainer) sentence(e *engine.Event) string {
+	h := t.Happened(e)
+	switch {
+	case e.Verb == engine.Read && e.Outcome == engine.HeardRead:
+		return t.clause(e, &h)
+	case e.Verb == engine.Pause:
+		return t.clause(e, &h) + ": it " + h.Why
+	case e.Verb == engine.Notice, e.Verb == engine.Assume:
+		return t.clause(e, &h)
+	case e.Outcome == engine.Unheard:
+		if why, ok := strings.CutPrefix(h.Why, "no answer comes: "); ok {
+			return h.Who + " hears no answer to its " + h.What + ": " + why
+		}
+	}
+	return words.Join([]string{t.clause(e, &h), h.Why}, ": ")
+}
+
+// clause words an event with what came of it.
+func (t *explainer) clause(e *engine.Event, h *run.Happening) string {
+	who, deed, lock := h.Who, h.Who+"'s "+h.What, t.Lock()
+	switch {
+	case e.Outcome == engine.Sent:
+		return who + " sends " + h.What
+	case e.Verb == engine.Read && e.Outcome == engine.HeardRead:
+		return who + " reads " + words.Join([]string{t.Resource(), h.Outcome}, ": ") + words.Prefixed(", ", h.Why)
+	case e.Outcome == engine.Waiting:
+		return deed + " is refused"
+	case e.Outcome == engine.Granted && e.Verb == engine.Acquire:
+		return who + " is granted " + lock + " (" + h.What + ")"
+	case e.Verb == engine.Pause:
+		return who + " is paused"
+	case e.Verb == engine.Crash:
+		return who + " crashes"
+	case e.Verb == engine.ClientRestart:
+		return who + " restarts"
+	case e.Verb == engine.WatchdogStop:
+		return who + "'s watchdog stops"
+	case e.Verb == engine.Notice:
+		return who + " notices that it does not hold " + lock
+	case e.Verb == engine.Assume:
+		return who + " believes " + h.Why
+	case e.Verb == engine.Release && e.Background:
+		return who + " hands back " + lock
+	case e.Verb == engine.Release && e.Outcome == engine.Released:
+		return who + " releases " + lock
+	case e.Verb == engine.Release && e.Outcome == engine.Taken:
+		return who + " releases a lock that another owner has"
+	case e.Verb == engine.Release && e.Outcome == engine.Expired:
+		return who + " releases " + lock + " too late"
+	case (e.Verb == engine.ServerClock || e.Verb == engine.ClientClock) && h.Outcome == "frozen":
+		return "the " + numbered(who, "clock of "+who+" stops", "clocks of "+who+" stop")
+	case strings.HasPrefix(h.What, "clock rate"):
+		return "the " + numbered(who, "clock of "+who+" runs", "clocks of "+who+" run") + " at" + strings.TrimPrefix(h.What, "clock")
+	case e.Verb == engine.ServerClock || e.Verb == engine.ClientClock:
+		return "the " + numbered(who, "clock", "clocks") + " of " + who + " " + numbered(who, h.Outcome, strings.TrimSuffix(h.Outcome, "s")) + strings.TrimPrefix(h.What, "clock")
+	case e.Verb == engine.ServerCrash:
+		return who + numbered(who, " goes down", " go down")
+	case e.Verb == engine.ServerRestart:
+		return who + numbered(who, " comes up (", " come up (") + h.What + ")"
+	case e.Verb == engine.ServerRevoke:
+		return lock + " on " + who + " is freed"
+	case e.Verb == engine.ResourceForget:
+		return "the resource forgets"
+	case e.Verb == engine.Cut:
+		return who + " is cut off (" + h.What + ")"
+	case e.Verb == engine.Heal:
+		return who + " is connected again (" + h.What + ")"
+	case e.Verb == engine.Do && e.Outcome == engine.Performed && e.Reason == engine.ReasonNone:
+		return who + " does" + strings.TrimPrefix(h.What, "do")
+	case e.Verb == engine.Check:
+		return deed + " says " + e.Outcome.String()
+	default:
+		return deed + " is " + strings.ToLower(h.Outcome)
+	}
+}
+
+// numbered picks the word for one server or the one for several.
+func numbered(who, one, several string) string {
+	if strings.ContainsAny(who, " .") {
+		return several
+	}
+	return one
+}
