@@ -1,5 +1,3 @@
-// Package dsl is the front end of the .dlk language: text in, a checked Script or diagnostics out, and the formatter. It
-// computes no value, since runs and cells override what formulas refer to, and it knows no engine; dsl/compile does both.
 package dsl
 
 import (
