@@ -59,7 +59,7 @@ func TestReleasedPartsAndCheckpoints(t *testing.T) {
 		for _, tt := range []struct{ family, mergeNotice, resumeNotice string }{
 			{"split", "", ""},
 			{"starves", "", ""},
-			{"one-slice", "", "again"},
+			{"one-slice", "", "that slice starts again"},
 			{"corrected", "late and lost messages", "late and lost messages"},
 			{"horizon", "default horizon was 300", "default horizon was 300"},
 			{"resliced", resliced, resliced},

@@ -9,7 +9,7 @@ type traits struct {
 	retries, waits, watchdog      bool
 	reentrant, callerTTL, ordered bool
 	asksTwice                     bool // some client can send a second acquire, other than by retrying
-	strayLeases                   bool // a client can have leases without a grant
+	strayLeases                   bool // a client can have or renew leases without a grant
 	endless                       bool // a lease or an outage can last for ever
 }
 
@@ -24,7 +24,7 @@ func traitsOf(p *engine.Program) *traits {
 		t.retries = t.retries || s.Retry > 0
 		t.waits = t.waits || s.Wait
 		t.watchdog = t.watchdog || s.Watchdog > 0
-		t.endless = t.endless || s.TTL == engine.Forever || s.ClockStop
+		t.endless = t.endless || s.TTL == engine.Forever && (s.Verb == engine.Acquire || s.Verb == engine.Renew) || s.ClockStop
 		if s.Verb == engine.Acquire {
 			t.asksTwice = t.asksTwice || asked[s.Client] || s.Repeat != engine.Once
 			t.strayLeases = t.strayLeases || s.Owner != s.Client
@@ -36,7 +36,7 @@ func traitsOf(p *engine.Program) *traits {
 		t.reentrant = t.reentrant || set.Reentrant
 		t.callerTTL = t.callerTTL || set.Judge == engine.JudgeCallerTTL
 		t.ordered = t.ordered || set.Tokens == engine.TokensOrdered
-		t.strayLeases = t.strayLeases || set.Handback != engine.HandbackAll
+		t.strayLeases = t.strayLeases || set.Handback != engine.HandbackAll || !set.OwnerCheck || t.recreate
 		t.endless = t.endless || !set.Leases
 	}
 	t.endless = t.endless || t.watchdog || t.verbs[engine.ServerCrash] || t.verbs[engine.Cut]

@@ -101,12 +101,8 @@ func (e *explorer) recompute(p *Part, reason string) {
 // outdated returns why the results of an old part may differ from today's, or "" if they can be kept.
 func (e *explorer) outdated(p *Part) string {
 	s := newSlicer(e.plan, nil, false, anyNumber)
-	covered := slices.Collect(p.finished)
-	if p.Begun != nil {
-		covered = append(covered, p.Begun.Slice)
-	}
-	starves := p.Begun != nil || p.Smallest[audit.Starvation.String()].Found
-	for _, i := range covered {
+	starves := p.Smallest[audit.Starvation.String()].Found
+	for i := range p.finished { // the states of an unfinished slice have a version of their own
 		prog := s.program(i)
 		if prog == nil {
 			continue // compiling has checked every slice
