@@ -45,235 +45,46 @@ linters:
     - wastedassign
     - whitespace
   settings:
-    # The arrows of the house: who may import whom. Each list names all that a folder may use beside the standard
-    # library; engine and audit name even that. Tests may use more, but no test turns an arrow round.
+    # The layers of docs/architecture.md: imports point down. Tests may use more.
     depguard:
       rules:
-        engine:
+        model:
           list-mode: strict
-          files: ["**/engine/*.go", "!$test"]
-          allow: [cmp, errors, iter, math, math/bits, slices, strconv, strings]
-        walk:
+          files: ["**/engine/**.go", "**/audit/*.go", "!$test"]
+          allow: [cmp, container/heap, errors, iter, math$, math/bits, slices, sort, strconv, strings, dlock/engine$, dlock/internal/sim]
+        language:
           list-mode: strict
-          files: ["**/engine/walk/*.go", "!$test"]
-          allow: [cmp, math/bits, slices, dlock/engine$]
-        audit:
-          list-mode: strict
-          files: ["**/audit/*.go", "!$test"]
-          allow: [cmp, errors, math, slices, sort, strconv, strings, container/heap, dlock/engine$]
-        dsl:
-          list-mode: strict
-          files: ["**/dsl/*.go", "!$test"]
-          allow: [$gostd, github.com/alecthomas/participle/v2]
-        compile:
-          list-mode: strict
-          files: ["**/dsl/compile/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/engine$]
+          files: ["**/dsl/**.go", "**/internal/{source,sim}/**.go", "!$test"]
+          allow: [$gostd, github.com/alecthomas/participle/v2, dlock/dsl, dlock/engine, dlock/audit, dlock/internal/source, dlock/internal/sim]
         study:
           list-mode: strict
-          files: ["**/internal/study/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/study/search$]
-        search:
-          list-mode: strict
-          files: ["**/internal/study/search/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/engine$, dlock/engine/walk$]
-        promela:
-          list-mode: strict
-          files: ["**/internal/study/promela/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl/compile$, dlock/engine$]
-        page:
-          list-mode: strict
-          files: ["**/internal/report/page/*.go", "!$test"]
-          allow: [$gostd, github.com/fatih/color, github.com/rivo/uniseg]
-        picture:
-          list-mode: strict
-          files: ["**/internal/report/picture/*.go", "**/internal/share/enclosure/*.go", "!$test"]
-          allow: [$gostd, dlock/internal/report/page$]
-        facts:
-          list-mode: strict
-          files: ["**/internal/trace/facts/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/engine$]
-        words:
-          list-mode: strict
-          files: ["**/internal/report/words/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/report/page$, dlock/internal/study$]
-        words-of-run:
-          list-mode: strict
-          files: ["**/internal/report/run/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/trace/facts$, dlock/internal/report/page$, dlock/internal/report/picture$, dlock/internal/report/words$, dlock/internal/study$]
-        shown:
-          list-mode: strict
-          files: ["**/internal/report/show/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/trace/facts$, dlock/internal/report/page$, dlock/internal/report/picture$, dlock/internal/report/family$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
-        words-of-family:
-          list-mode: strict
-          files: ["**/internal/report/family/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/report/page$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
-        words-of-why:
-          list-mode: strict
-          files: ["**/internal/analysis/why/report/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/trace/facts$, dlock/internal/report/page$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$, dlock/internal/analysis/why$]
-        words-of-margin:
-          list-mode: strict
-          files: ["**/internal/analysis/margin/report/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/engine$, dlock/internal/analysis/margin$, dlock/internal/source/numbers$, dlock/internal/report/page$, dlock/internal/report/words$]
-        export:
-          list-mode: strict
-          files: ["**/internal/report/export/*.go", "!$test"]
-          allow: [$gostd, dlock/engine$, dlock/internal/report/page$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
-        words-of-grade:
-          list-mode: strict
-          files: ["**/internal/analysis/grade/report/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/engine$, dlock/internal/analysis/grade$, dlock/internal/report/page$, dlock/internal/report/run$, dlock/internal/report/words$]
-        words-of-mutate:
-          list-mode: strict
-          files: ["**/internal/analysis/mutate/report/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/internal/analysis/mutate$, dlock/internal/report/page$, dlock/internal/report/words$]
+          files: ["**/internal/{study,trace}/**.go", "!$test"]
+          allow: [$gostd, dlock/dsl, dlock/engine, dlock/audit, dlock/internal/source, dlock/internal/sim, dlock/internal/study, dlock/internal/trace]
         report:
-          list-mode: strict
-          files: ["**/internal/report/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/internal/report/page$, dlock/internal/report/family$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
-        words-of-ci:
-          list-mode: strict
-          files: ["**/internal/report/ci/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/internal/share/link$, dlock/internal/report/page$, dlock/internal/report$]
-        samples:
-          list-mode: strict
-          files: ["**/internal/testutil/reporttest/*.go"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/study$]
-        why:
-          list-mode: strict
-          files: ["**/internal/analysis/why/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/study$]
-        numbers:
-          list-mode: strict
-          files: ["**/internal/source/numbers/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/dsl/compile$, dlock/engine$]
-        margin:
-          list-mode: strict
-          files: ["**/internal/analysis/margin/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/source/numbers$]
-        shrink:
-          list-mode: strict
-          files: ["**/internal/analysis/shrink/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/source/numbers$, dlock/internal/study$]
-        mutate:
-          list-mode: strict
-          files: ["**/internal/analysis/mutate/*.go", "!$test"]
-          allow: [$gostd, dlock/audit$, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/study$]
-        web:
-          list-mode: strict
-          files: ["**/internal/web/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/internal/report/page$, dlock/internal/report/picture$, dlock/internal/report/show$, dlock/scenarios$]
-        play:
-          list-mode: strict
-          files: ["**/internal/web/play/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/dsl/compile$, dlock/internal/source/numbers$, dlock/internal/report$, dlock/internal/report/family$, dlock/internal/report/show$, dlock/internal/report/words$, dlock/internal/study$]
-        serve:
-          list-mode: strict
-          files: ["**/internal/web/serve/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/internal/web/play$, dlock/internal/study$, dlock/internal/web$]
-        wasm:
-          list-mode: strict
-          files: ["**/cmd/dlock-wasm/*.go"]
-          allow: [$gostd, dlock/internal/web/play$, dlock/internal/study$]
-        site:
-          list-mode: strict
-          files: ["**/cmd/dlock-site/*.go", "!$test"]
-          allow: [$gostd, dlock/internal/disk$, dlock/internal/web/play$, dlock/internal/web$]
-        scripttest:
-          list-mode: strict
-          files: ["**/internal/scripttest/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/engine$, dlock/internal/scripttest/golden$, dlock/internal/report/page$, dlock/internal/report$, dlock/internal/report/family$, dlock/internal/report/run$, dlock/internal/report/words$, dlock/internal/study$]
-        dlocktest:
-          list-mode: strict
-          files: ["**/dlocktest/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/dsl/compile$, dlock/internal/scripttest/golden$, dlock/internal/report/page$, dlock/internal/report$, dlock/internal/scripttest$, dlock/internal/study$]
-        lsp:
-          list-mode: strict
-          files: ["**/internal/lsp/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/report/run$, dlock/internal/study$, github.com/sourcegraph/jsonrpc2$]
-        document:
-          list-mode: strict
-          files: ["**/internal/scripttest/doctest/*.go", "!$test"]
-          allow: [$gostd]
-        golden:
-          list-mode: strict
-          files: ["**/internal/scripttest/golden/*.go", "!$test"]
-          allow: [$gostd, github.com/rogpeppe/go-internal/diff$]
-        grade:
-          list-mode: strict
-          files: ["**/internal/analysis/grade/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$, dlock/dsl/compile$, dlock/engine$, dlock/internal/study$]
-        link:
-          list-mode: strict
-          files: ["**/internal/share/link/*.go", "!$test"]
-          allow: [$gostd, dlock/dsl$]
-        disk:
-          list-mode: strict
-          files: ["**/internal/disk/*.go", "!$test"]
-          allow: [$gostd]
-        cli:
-          list-mode: strict
-          files: ["**/internal/cli/*.go", "!$test"]
-          allow:
-            - $gostd
-            - dlock/dsl
-            - dlock/audit$ # the names of the laws
-            - dlock/engine$
-            - dlock/internal/disk$
-            - dlock/internal/scripttest/doctest$
-            - dlock/internal/share/enclosure$
-            - dlock/internal/scripttest/golden$
-            - dlock/internal/analysis/grade$
-            - dlock/internal/share/link$
-            - dlock/internal/lsp$
-            - dlock/internal/analysis/margin$
-            - dlock/internal/analysis/mutate$
-            - dlock/internal/report/page$
-            - dlock/internal/report/picture$
-            - dlock/internal/study/promela$
-            - dlock/internal/report # with the words of each command
-            - dlock/internal/scripttest$
-            - dlock/internal/web/serve$
-            - dlock/internal/analysis/shrink$
-            - dlock/internal/study$
-            - dlock/internal/web$
-            - dlock/internal/analysis/why$
-            - dlock/scenarios$ # the examples, embedded
-            - github.com/rogpeppe/go-internal/diff$
-            - github.com/spf13/cobra
-            - github.com/spf13/pflag
-            - golang.org/x/term
-        main:
-          list-mode: strict
-          files: ["**/cmd/dlock/*.go", "!$test"]
-          allow: [$gostd, dlock/internal/cli$]
-        colour:
           list-mode: lax
-          files: ["!**/internal/report/page/palette.go", "!$test"]
+          files: ["**/internal/report/**.go", "!$test"]
           deny:
-            - pkg: github.com/fatih/color
-              desc: only the palette knows colours
-        # A page will carry the core as WASM: it stays small and silent. `.ci/run` checks the indirect imports too.
-        core:
+            - {pkg: dlock/internal/analysis, desc: renderers only render}
+            - {pkg: dlock/internal/scripttest, desc: renderers only render}
+            - {pkg: dlock/internal/web, desc: renderers only render}
+            - {pkg: dlock/internal/lsp, desc: renderers only render}
+            - {pkg: dlock/internal/disk, desc: renderers only render}
+        command-line:
           list-mode: lax
-          files: ["**/dsl/**/*.go", "**/engine/*.go", "**/engine/walk/*.go", "**/audit/*.go", "**/internal/study/*.go", "**/internal/study/search/*.go", "**/internal/report/page/*.go", "**/internal/trace/facts/*.go", "**/internal/share/link/*.go", "**/internal/report/**/*.go", "!**/reporttest/*.go", "!$test"]
+          files: ["!**/internal/cli/*.go", "!**/cmd/**.go", "!$test"]
           deny:
-            - pkg: github.com/spf13
-              desc: the command line is internal/cli's
-            - pkg: html/template
-              desc: too heavy for a page
-            - pkg: math/rand
-              desc: nothing here is random
-            - pkg: net
-              desc: the core talks to nobody
-            - pkg: os
-              desc: files, streams and the environment belong to internal/cli
-            - pkg: text/template
-              desc: too heavy for a page
-            - pkg: time
-              desc: time is engine.Tick
+            - {pkg: github.com/spf13, desc: only the command line knows flags}
+            - {pkg: dlock/internal/cli, desc: only the command line knows flags}
+        # These packages also run as WASM, and print the same bytes everywhere. `.ci/run` checks their indirect imports.
+        pure:
+          list-mode: lax
+          files: ["**/{dsl,engine,audit}/**.go", "**/internal/{source,sim,study,trace,report}/**.go", "!$test"]
+          deny:
+            - {pkg: os, desc: the core has no side effects}
+            - {pkg: net$, desc: the core has no side effects}
+            - {pkg: net/http, desc: the core has no side effects}
+            - {pkg: time, desc: the core has no side effects}
+            - {pkg: math/rand, desc: the core has no side effects}
     errcheck:
       check-type-assertions: true
       exclude-functions:
@@ -308,7 +119,7 @@ linters:
         - pattern: ^time\.(Now|Since|Until|Sleep|After|Tick|NewTimer|NewTicker)$
           msg: nothing in the core reads a clock
         - pattern: ^engine\.World$
-          msg: the world lies open for engine/walk alone; others run a program with a Machine
+          msg: the world lies open for engine/walk and internal/sim alone; others run a program with a Machine
     gocritic:
       disabled-checks:
         - ifElseChain
@@ -360,19 +171,17 @@ linters:
       - linters: [forbidigo]
         path: _test\.go$
       - linters: [forbidigo]
-        path: ^internal/testutil/reporttest/
-      - linters: [forbidigo]
         path: ^cmd/[a-z-]+/main\.go$
       - linters: [forbidigo]
-        path: ^internal/(effort|web/webtest)/
+        path: ^internal/testutil/
       - linters: [forbidigo]
-        path: ^engine/
+        path: ^(engine|internal/sim)/
         text: lies open
       - linters: [forbidigo]
         path: ^internal/disk/
         text: 'os\.'
       - linters: [forbidigo]
-        path: ^internal/(cli|serve)/
+        path: ^internal/(cli|web/serve)/
         text: 'time\.'
       # A test that ranges over cases by index or ignores a parameter of a table's function reads well enough.
       - linters: [revive]
