@@ -9,7 +9,7 @@ import (
 // deadlock: a living client with retry still asks at the horizon, and nothing that still happens would free a quorum
 // of the servers that it asks. Counted in runs: a run has one or none.
 //
-// The study guide's 5.1: drop the expiry test and the schedule is safe and stuck. Coffman et al., "System Deadlocks"
+// Without expiry a schedule is safe and stuck. Coffman et al., "System Deadlocks"
 // (1971), ask for a circle of waiting; here one lost holder is enough, since nobody can tell it from a slow one. Still to
 // come are leases that end, servers that restart and lines of the file after the horizon. What stays in the way is a
 // lease without end, a frozen clock, or a server that stays down; the client's own lease too, unless a second acquire by

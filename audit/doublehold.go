@@ -4,8 +4,8 @@ import "dlock/engine"
 
 // doubleHold: two clients have promises of a quorum at the same moment. Counted in pairs of clients.
 //
-// This is mutual exclusion at the lock itself (study guide 2: "at no instant did two clients both hold it"; docs/language.md
-// 7). One overlapping promise on one server breaks overlap and leaves the lock intact; only when enough of them come
+// This is mutual exclusion at the lock itself.
+// One overlapping promise on one server breaks overlap and leaves the lock intact; only when enough of them come
 // together do two clients hold it. An acquire with a quorum of its own makes one of as many promises as it counted to, until its
 // client is promised something else. A finding's End equals its T when the two met within one tick only.
 func (a *Auditor) doubleHold(rec *engine.Record, into *Report) {

@@ -17,8 +17,7 @@ type stay struct {
 }
 
 // holders finds who held the lock and when: the clients whose leases live, by the servers' own clocks, on a quorum of
-// servers that are up (docs/language.md 7; the study guide's "which client held the lock according to the lock service",
-// section 6.2). It is the ground that unlocked-write, refused-holder and idle stand on.
+// servers that are up. It is the ground that unlocked-write, refused-holder and idle stand on.
 //
 // Who shares the lock holds it too, but has no right to write: for writes only those who have it alone count.
 func (a *Auditor) holders(rec *engine.Record, into *Report) {

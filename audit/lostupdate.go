@@ -6,7 +6,7 @@ import "dlock/engine"
 // in vanished writes.
 //
 // The lost update of the database literature (Berenson et al., "A Critique of ANSI SQL Isolation Levels", 1995, P4), here
-// for the read-modify-write of the study guide's 7.6; docs/language.md 7 says why the project has it: a fence on writes
+// for a read-modify-write. It is a law of its own because a fence on writes
 // alone compares tokens, and in a lost update no token need be low. A blind write replaces what was there on purpose and
 // makes nothing vanish by itself.
 //

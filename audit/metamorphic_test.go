@@ -188,7 +188,7 @@ func TestRenamingClientsRenamesThem(t *testing.T) {
 	}
 }
 
-// The study guide's 6.4: servers that neither fail nor disagree are as good as one.
+// Servers that neither fail nor disagree are as good as one.
 func TestMoreHealthyServersChangeOnlyCounts(t *testing.T) {
 	harmed := 0
 	for seed := range uint64(metamorphic) {
@@ -224,7 +224,7 @@ func TestMoreHealthyServersChangeOnlyCounts(t *testing.T) {
 	}
 }
 
-// Fencing is on the resource and not on the lock (study guide 5.3).
+// Fencing is on the resource and not on the lock.
 func TestFencingChangesNothingAboutTheLock(t *testing.T) {
 	refused := 0
 	for seed := range uint64(metamorphic) {

@@ -4,8 +4,8 @@ import "dlock/engine"
 
 // orphan: a quorum voted for an attempt whose client never heard of it, and nobody gave it back. Counted in attempts.
 //
-// The study guide names it (8, "No network": an acquire can succeed at the server while the client never hears the
-// reply). Nobody works under such a grant and nobody releases it: only its lease ends it. It is one if the votes cast were a
+// An acquire can succeed at the server while the client never hears the reply.
+// Nobody works under such a grant and nobody releases it: only its lease ends it. It is one if the votes cast were a
 // quorum, those heard were not, and those that were neither handed back nor freed by a release still are.
 //
 // A lock in a session is one too, if its client is down and somebody else's keepalives go on: not even time ends it.

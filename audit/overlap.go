@@ -21,7 +21,7 @@ func (a *Auditor) orderPromises(rec *engine.Record) {
 // overlap: two promises of one server to different clients intersect as half-open intervals. Counted in pairs of
 // promises.
 //
-// This is the study guide's assertion of innocence (5.5, overlapping_grants) and docs/language.md 7. It is judged on what
+// It is judged on what
 // was promised, not on what the servers remember: a server that restarts empty forgets the lease, and with it the
 // evidence. An interval that is empty has nothing in common with any other.
 //

@@ -5,8 +5,8 @@ import "dlock/engine"
 // refusedHolder: the resource refused, by its token, a write whose client was the holder when it was applied. Counted in
 // writes.
 //
-// The price of a fence whose numbers are wrong (study guide 5.2 and 8: the highest of a quorum of counters need not rise)
-// or whose test is too strict (7.3: with <= a lease is good for one write). Refusals by a guard are not counted: they are
+// The price of a fence whose numbers are wrong (the highest of a quorum of counters need not rise)
+// or whose test is too strict (with <= a lease is good for one write). Refusals by a guard are not counted: they are
 // about the data or the lock, not about the token.
 func (a *Auditor) refusedHolder(rec *engine.Record, into *Report) {
 	for _, i := range a.landed {

@@ -1,5 +1,8 @@
 // Package audit judges a finished run: which laws it broke, who held the lock and when, and where the fault lies.
 // It reads the record and nothing else; it shares no code with the engine rules that it judges, and it prints nothing.
+//
+// The entry points are [Judge], which returns a [Report] with a count for each [Law] and its findings, and [Auditor.Judge] for many records
+// without allocation.
 package audit
 
 import "dlock/engine"

@@ -9,7 +9,7 @@ import (
 
 // staleWrite: a write was accepted with a token lower than one accepted before. Counted in writes.
 //
-// This is corruption as the study guide defines it (5.6, stale_overwrites): the resource now reflects a critical section
+// This is corruption: the resource now reflects a critical section
 // that began before another one whose work it had already taken. Kleppmann, "How to do distributed locking" (2016), draws
 // it. Before is by the order in which the resource decided.
 //

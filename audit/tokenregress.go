@@ -10,7 +10,7 @@ import (
 // tokenRegress: a grant's token is not higher than that of an earlier grant. Counted in grants.
 //
 // What a fencing token promises is one thing, that it rises with every grant (Kleppmann 2016; Burrows, "The Chubby lock
-// service", 2006, 2.4, sequencers). The highest of a quorum of counters does not keep it (study guide 5.2). Grants are
+// service", 2006, 2.4, sequencers). The highest of a quorum of counters does not keep it. Grants are
 // ordered by the moment at which their quorum was cast, since the order in which clients hear of them is the network's;
 // reentrant grants carry the old token by design and are left out.
 func (a *Auditor) tokenRegress(rec *engine.Record, into *Report) {

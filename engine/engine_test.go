@@ -2,7 +2,7 @@ package engine
 
 import "testing"
 
-// pauseProgram is the study guide's schedule (section 6): A acquires, reads, is paused past its lease and writes.
+// pauseProgram is the schedule of pause.dlk: A acquires, reads, is paused past its lease and writes.
 func pauseProgram(f Fencing) *Program {
 	step := func(line int32, client int32, v Verb, at Tick) Step {
 		return Step{Line: line, Verb: v, Client: client, At: at, PauseFor: -1, RetryUntil: Forever, Owner: client}

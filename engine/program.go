@@ -26,7 +26,7 @@ func (t Tick) Plus(d Tick) Tick {
 	return t + d
 }
 
-// Fencing is the resource's token check on writes (study guide 5.3, 7.3).
+// Fencing is the resource's token check on writes.
 type Fencing uint8
 
 // The fencing settings.

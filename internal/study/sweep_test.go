@@ -229,8 +229,7 @@ func TestCellsAllocateNothing(t *testing.T) {
 	}
 }
 
-// TestStudyGuide holds the numbers of the study guide's sections 6.1 to 6.6.
-func TestStudyGuide(t *testing.T) {
+func TestNumbersOfThePauseSweep(t *testing.T) {
 	f := finished(t, pauseSweep+`
 expect no overlap
 run "6.1 and 6.2, unfenced" {
