@@ -12,7 +12,7 @@ import (
 	"dlock/engine"
 )
 
-func parse(t *testing.T, src string) *dsl.Script {
+func parse(t testing.TB, src string) *dsl.Script {
 	t.Helper()
 	s, ds := dsl.Parse("test.dlk", []byte(src))
 	if ds.HasErrors() {
@@ -21,7 +21,7 @@ func parse(t *testing.T, src string) *dsl.Script {
 	return s
 }
 
-func unit(t *testing.T, src string, over ...Override) *Unit {
+func unit(t testing.TB, src string, over ...Override) *Unit {
 	t.Helper()
 	u, ds := Compile(parse(t, src), over)
 	if u == nil {

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"dlock/dsl"
 	"dlock/engine"
@@ -14,7 +13,7 @@ import (
 )
 
 // explored compiles a schedule with an explore block that has the given lines, and gives its plan.
-func explored(t *testing.T, schedule, block string) *Plan {
+func explored(t testing.TB, schedule, block string) *Plan {
 	t.Helper()
 	u := unit(t, schedule+"explore \"all\" {\n"+block+"}\n")
 	return u.Plans[len(u.Plans)-1]
@@ -313,11 +312,7 @@ func TestFamilyFaults(t *testing.T) {
 		{explore("servers any 1..5\nquorum 4\nat 3 A acquire ttl 4\n", ""), "D214 2:8 This happens with servers = 1 in explore \"all\"."},
 		{explore("quorum any 0..5\nat 3 A acquire ttl 4\n", ""), "D214 1:8 This happens with quorum = 0 in explore \"all\"."},
 	} {
-		start := time.Now()
 		_, ds := Compile(parse(t, tt.src), nil)
-		if d := time.Since(start); d > 20*time.Second {
-			t.Errorf("%.60q takes %v", tt.src, d)
-		}
 		if len(ds) == 0 {
 			t.Errorf("%.200s\nis right, want %s", tt.src, tt.want)
 			continue
@@ -425,14 +420,22 @@ func TestFamilyHorizon(t *testing.T) {
 	}
 }
 
-// TestManySlices checks that a family as large as it may be is compiled in bounded time.
+// The largest family is compiled without memory for each slice beyond its index.
 func TestManySlices(t *testing.T) {
-	start := time.Now()
-	p := explored(t, "let x = any 1..1000\nlet y = any 1..1000\nat 1 A acquire ttl x\nat 5 A pause for y\n", "where x + y <= 1001\n")
-	if n := p.Family().Slices(); n != 500_500 {
-		t.Errorf("%d slices", n)
+	var p *Plan
+	bytes := effort.Allocated(func() { p = millionSlices(t) })
+	if n := p.Family().Slices(); n != 500_500 || bytes > 32*500_500 {
+		t.Errorf("%d slices in %d bytes", n, bytes)
 	}
-	if d := time.Since(start); d > 20*time.Second {
-		t.Errorf("%v for a million slices", d)
+}
+
+func BenchmarkManySlices(b *testing.B) {
+	for b.Loop() {
+		millionSlices(b)
 	}
+}
+
+func millionSlices(t testing.TB) *Plan {
+	t.Helper()
+	return explored(t, "let x = any 1..1000\nlet y = any 1..1000\nat 1 A acquire ttl x\nat 5 A pause for y\n", "where x + y <= 1001\n")
 }

@@ -126,7 +126,7 @@ explore "every pause, arrival and order" {
 `
 
 // firstWitness goes from a family's text to the smallest member that breaks stale-write, as a file.
-func firstWitness(tb testing.TB, text string, until search.Laws) {
+func firstWitness(tb testing.TB, text string, until search.Laws) (states int64) {
 	tb.Helper()
 	s, _ := dsl.Parse("test.dlk", []byte(text))
 	st, ds := New(s, nil)
@@ -139,10 +139,11 @@ func firstWitness(tb testing.TB, text string, until search.Laws) {
 	}
 	for _, w := range f.Items[0].Explore.Smallest {
 		if w.Law == audit.StaleWrite && w.Source != "" {
-			return
+			return f.Items[0].Explore.States
 		}
 	}
 	tb.Fatal("there is no witness")
+	return 0
 }
 
 // more adds clients that do what B does.

@@ -1,25 +1,15 @@
-//go:build long && !race
-
 package study
 
-import (
-	"math"
-	"testing"
-	"time"
-)
+import "testing"
 
-// TestFirstWitnessIsThereAtOnce guards against a search that has become slower by far: a witness is to be there within 50 ms,
-// and a busy machine may take ten times as long.
-func TestFirstWitnessIsThereAtOnce(t *testing.T) {
+func TestFirstWitnessNeedsFewStates(t *testing.T) {
 	for _, tc := range witnessRows {
-		least := time.Duration(math.MaxInt64)
-		for range 3 {
-			began := time.Now()
-			firstWitness(t, tc.text, tc.until)
-			least = min(least, time.Since(began))
+		most := int64(4000)
+		if tc.until != 0 {
+			most = 100
 		}
-		if least > 500*time.Millisecond {
-			t.Errorf("%s: the witness took %v", tc.name, least)
+		if states := firstWitness(t, tc.text, tc.until); states > most {
+			t.Errorf("%s: the witness took %d states", tc.name, states)
 		}
 	}
 }

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"dlock/internal/testutil/effort"
 )
@@ -46,19 +45,16 @@ func TestVisible(t *testing.T) {
 	}
 }
 
-func TestHugeTranscriptsTakeNoSquareTime(t *testing.T) {
-	effort.Slow(t, "its transcripts are huge")
+func TestHugeTranscriptsNeedNoQuadraticTable(t *testing.T) {
 	var a, b strings.Builder
 	for i := range 50_000 {
 		fmt.Fprintf(&a, "%6d  A  read  value %d\n", i, i%7)
 		fmt.Fprintf(&b, "%6d  A  read  value %d\n", i+1, i%5)
 	}
-	start := time.Now()
-	if d := CompareText([]byte(a.String()), []byte(b.String())); d == nil {
-		t.Fatal("no difference")
-	}
-	if took := time.Since(start); took > 20*time.Second {
-		t.Errorf("took %v", took)
+	var d *TextDifference
+	bytes := effort.Allocated(func() { d = CompareText([]byte(a.String()), []byte(b.String())) })
+	if d == nil || bytes > 50*uint64(a.Len()) {
+		t.Errorf("difference %v after allocating %d bytes for texts of %d", d != nil, bytes, a.Len())
 	}
 }
 

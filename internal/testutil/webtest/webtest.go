@@ -7,25 +7,34 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"dlock/internal/testutil/effort"
 )
 
-// web is the folder of the pages, seen from a package that lies two folders below the root, as all with such tests do.
-const web = "../../internal/web"
+// folder returns the path of internal/web.
+func folder(t *testing.T) string {
+	t.Helper()
+	out, err := exec.CommandContext(t.Context(), "go", "list", "-f", "{{.Dir}}", "dlock/internal/web").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.TrimSpace(string(out))
+}
 
 // Wanted skips a test with browsers unless slow tests are wanted and Node.js can drive them.
 func Wanted(t *testing.T) {
 	t.Helper()
 	effort.Slow(t, "browsers take half a minute")
-	effort.Node(t, web)
+	effort.Node(t, folder(t))
 }
 
 // Run runs the tests of a folder below internal/web, with settings for them, as in NAME=VALUE. The variables DLOCK_CHROMIUM and
 // DLOCK_FIREFOX can name the browsers, and DLOCK_SHOTS the folder of the screenshots.
 func Run(t *testing.T, scripts string, settings ...string) {
 	t.Helper()
+	web := folder(t)
 	shots := cmp.Or(os.Getenv("DLOCK_SHOTS"), filepath.Join(os.TempDir(), "dlock-shots"))
 	tests, err := filepath.Glob(filepath.Join(web, scripts, "*.test.js"))
 	if err != nil || len(tests) == 0 {

@@ -193,9 +193,9 @@ test('paper', on('pause.html', {scheme: 'dark'}, async (page) => {
   await page.screenshot({path: shotAt('paper')});
 }));
 
-test('nobody has to wait for a long run', on('long.html', {}, async (page, busy) => {
+test('a long run is not laid out again and again', on('long.html', {}, async (page, busy) => {
   assert.match(await place(page), /of 10000,/);
-  const opened = await busy(), keys = 60;
+  const opened = await busy(), keys = 60, start = await page.metrics();
   await page.evaluate(async (keys) => {
     for (let i = 0; i < keys; i++) {
       document.dispatchEvent(new KeyboardEvent('keydown', {key: ['End', 'p', 'Home', 'n', 'n'][i % 5], bubbles: true}));
@@ -212,9 +212,8 @@ test('nobody has to wait for a long run', on('long.html', {}, async (page, busy)
   }, frames);
   const frame = (await busy() - before) / frames;
   console.log(`10,000 steps: open after ${opened.toFixed(2)} s of work, ${(step * 1000).toFixed(1)} ms a step, ${(frame * 1000).toFixed(1)} ms a frame of scrolling`);
-  assert.ok(frame < 1 / 30, `a frame of scrolling takes ${frame} s`);
-  assert.ok(opened < 2, `it took ${opened} s`);
-  assert.ok(step < 0.05, `a step takes ${step} s`);
+  const layouts = (await page.metrics()).LayoutCount - start.LayoutCount;
+  assert.ok(layouts <= 6 * (keys + frames), `${layouts} layouts`);
 }));
 
 for (const name of ['pause.html', 'pause.html#unfenced+fenced/t=16', 'pause.html?ask', 'several.html', 'maps.html']) {
