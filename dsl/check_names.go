@@ -125,7 +125,7 @@ func (c *checker) cycles() {
 	uses := map[*Let][]string{}
 	for _, sc := range c.scopes {
 		for _, l := range sc.body.Lets {
-			uses[l] = refNames(l.Expr, nil)
+			uses[l] = refNames(l.Expr)
 		}
 	}
 	said := map[*Let]bool{}
@@ -204,27 +204,14 @@ func (w *cycleWalk) report(back *Let) {
 	w.c.fault(CodeLetCycle, cycle[first].Span, "the let "+quote(cycle[first].Name)+" depends on itself", strings.Join(way, " → ")+".", "give one of them a number")
 }
 
-// refNames adds the names of the lets in an expression.
-func refNames(e Expr, names []string) []string {
-	switch e := e.(type) {
-	case *Ref:
-		if !e.Setting {
-			names = append(names, e.Name)
+// refNames returns the names of the lets in an expression.
+func refNames(e Expr) (names []string) {
+	WalkExpr(e, func(e Expr) bool {
+		if r, ok := e.(*Ref); ok && !r.Setting {
+			names = append(names, r.Name)
 		}
-	case *Unary:
-		names = refNames(e.X, names)
-	case *Binary:
-		names = refNames(e.Y, refNames(e.X, names))
-	case *Call:
-		for _, a := range e.Args {
-			names = refNames(a, names)
-		}
-	case *Any:
-		for _, it := range e.Hole.Items {
-			names = refNames(it.Hi, refNames(it.Lo, names))
-		}
-		names = refNames(e.Hole.Step, names)
-	}
+		return true
+	})
 	return names
 }
 

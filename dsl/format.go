@@ -304,7 +304,17 @@ func join(words []spelling) string {
 // spelled gives the tokens of a row with what stands between them.
 func spelled(r *row) []spelling {
 	signs := map[int]bool{} // offsets of signs that belong to what follows them, and of the one in a rate, which has no blanks
-	collectSigns(reflect.ValueOf(r.tree), signs)
+	walkTree(reflect.ValueOf(r.tree), func(node any) bool {
+		switch n := node.(type) {
+		case *sign:
+			signs[n.Pos.Offset] = true
+		case *item:
+			if n.Rate != nil && len(n.Rate.Rest) == 1 && n.Rate.Rest[0].Op == "/" {
+				signs[n.Rate.Rest[0].Pos.Offset] = true
+			}
+		}
+		return true
+	})
 	numbers := r.groupedNumbers()
 	out := make([]spelling, len(r.tokens))
 	for i, t := range r.tokens {
@@ -324,33 +334,4 @@ func spelled(r *row) []spelling {
 		out[i] = w
 	}
 	return out
-}
-
-// collectSigns finds the unary signs of a tree, and the one between the two numbers of a rate. It looks at every field, so that no production can be forgotten.
-func collectSigns(v reflect.Value, signs map[int]bool) {
-	switch v.Kind() {
-	case reflect.Pointer:
-		if v.IsNil() {
-			return
-		}
-		if s, ok := v.Interface().(*sign); ok {
-			signs[s.Pos.Offset] = true
-			return
-		}
-		if it, ok := v.Interface().(*item); ok && it.Rate != nil && len(it.Rate.Rest) == 1 && it.Rate.Rest[0].Op == "/" {
-			signs[it.Rate.Rest[0].Pos.Offset] = true
-		}
-		collectSigns(v.Elem(), signs)
-	case reflect.Struct:
-		if v.Type() == reflect.TypeFor[lexer.Position]() {
-			return
-		}
-		for i := range v.NumField() {
-			collectSigns(v.Field(i), signs)
-		}
-	case reflect.Slice:
-		for i := range v.Len() {
-			collectSigns(v.Index(i), signs)
-		}
-	}
 }

@@ -106,19 +106,11 @@ func (c *checker) nobodyWaits() {
 		if s == nil || s.Value.Word != "queue" {
 			continue
 		}
-		waits := slices.ContainsFunc(c.script.Steps, waitsInBlock)
-		for _, b := range c.script.Blocks {
-			waits = waits || slices.ContainsFunc(b.Steps, waitsInBlock)
-		}
-		if !waits {
+		waits := func(b *Body) bool { return anyStep(b.Steps, func(s *Step) bool { return s.Wait != nil }) }
+		if !slices.ContainsFunc(c.script.Bodies(), waits) {
 			c.fault(CodeNoEffect, s.Span, "`waiting queue` has no effect: nobody waits in the queue", "", "let a client stand there: `acquire ttl 10 wait`")
 		}
 	}
-}
-
-// waitsInBlock tells whether a step, or one of its blocks, waits in a queue.
-func waitsInBlock(s *Step) bool {
-	return s.Wait != nil || slices.ContainsFunc(s.Outcomes, func(o *Outcome) bool { return slices.ContainsFunc(o.Steps, waitsInBlock) })
 }
 
 // timed is a step at a known absolute time.

@@ -13,20 +13,14 @@ func (c *checker) uselessAfresh() {
 	}) {
 		return
 	}
-	var walk func(steps []*Step)
-	walk = func(steps []*Step) {
-		for _, s := range steps {
+	for i, sc := range c.scopes {
+		if watched(sc) || i == 0 && slices.ContainsFunc(c.scopes, watched) {
+			continue
+		}
+		for s := range WalkSteps(sc.body.Steps...) {
 			if s.Afresh {
 				c.fault(CodeNoEffect, s.Span, "`afresh` has no effect without `judge observed`", "Only then does a client remember what it saw of others' leases.", "write `judge observed`, or leave `afresh` out")
 			}
-			for _, o := range s.Outcomes {
-				walk(o.Steps)
-			}
-		}
-	}
-	for i, sc := range c.scopes {
-		if !watched(sc) && (i > 0 || !slices.ContainsFunc(c.scopes, watched)) {
-			walk(sc.body.Steps)
 		}
 	}
 }

@@ -67,15 +67,8 @@ func writes(s *Step) string {
 // everyStep visits all steps of the file, those of blocks after the step that they belong to.
 func (c *checker) everyStep(visit func(*Step)) {
 	for _, sc := range c.scopes {
-		visitSteps(sc.body.Steps, visit)
-	}
-}
-
-func visitSteps(steps []*Step, visit func(*Step)) {
-	for _, s := range steps {
-		visit(s)
-		for _, o := range s.Outcomes {
-			visitSteps(o.Steps, visit)
+		for s := range WalkSteps(sc.body.Steps...) {
+			visit(s)
 		}
 	}
 }

@@ -319,14 +319,7 @@ func (w *copyWalk) atTicks(cl *copyClient) []*oldCopy {
 
 // anyRead tells whether a read or a write stands in the blocks of a step.
 func anyRead(s *Step) bool {
-	for _, o := range s.Outcomes {
-		for _, b := range o.Steps {
-			if b.Verb == Read || b.Verb == Append || b.Verb == Write || anyRead(b) {
-				return true
-			}
-		}
-	}
-	return false
+	return anyNested(s, func(b *Step) bool { return b.Verb == Read || b.Verb == Append || b.Verb == Write })
 }
 
 // written gives a write of another client that may come after the tick since and before an append; t is the earliest tick

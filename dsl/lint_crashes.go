@@ -38,7 +38,9 @@ func (c *checker) afterCrash(runs []*scope) {
 		}
 	}
 	top := map[*Step]bool{}
-	visitSteps(c.script.Steps, func(s *Step) { top[s] = true })
+	for s := range WalkSteps(c.script.Steps...) {
+		top[s] = true
+	}
 	c.everyStep(func(s *Step) {
 		in := 1
 		if top[s] {

@@ -77,7 +77,7 @@ func (w *holderWalk) follow(s *Step, t int64) bool {
 	if t >= w.until && w.waiters || who == "" {
 		return false
 	}
-	if leavesLockAlone(s) {
+	if !anyStep([]*Step{s}, movesLock) {
 		if s.Verb.Writes() && !s.IfCheck && !s.IfValid {
 			w.warn(s)
 		}
@@ -92,7 +92,7 @@ func (w *holderWalk) follow(s *Step, t int64) bool {
 		return w.acquire(s, t)
 	case Release:
 		w.warn(s)
-		if holds && !blocksLeaveLockAlone(w.held) {
+		if holds && anyNested(w.held, movesLock) {
 			return false // the release in its block is still to come
 		}
 		if holds {
@@ -100,11 +100,11 @@ func (w *holderWalk) follow(s *Step, t int64) bool {
 		}
 		ownerCheck, _ := w.c.word(w.scope, "owner-check")
 		foreign := ownerCheck == "on" && (w.held == nil || cmp.Or(w.owners[who], who) != w.heldAs())
-		return (holds || foreign) && s.As == "" && blocksLeaveLockAlone(s)
+		return (holds || foreign) && s.As == "" && !anyNested(s, movesLock)
 	case Pause, Crash:
 		w.stalled[who] = true
 		delete(w.denied, who)
-		return !holds || w.held.Watchdog == nil && blocksLeaveLockAlone(w.held)
+		return !holds || w.held.Watchdog == nil && !anyNested(w.held, movesLock)
 	}
 	return false
 }
@@ -125,10 +125,10 @@ func (w *holderWalk) acquire(s *Step, t int64) bool {
 		}
 		w.waiters = w.waiters || s.Persists()
 		return w.held.Actor.Client != who && !slices.ContainsFunc(s.Outcomes, func(o *Outcome) bool {
-			return !slices.Contains(o.Words, "granted") && !allLeaveLockAlone(o.Steps)
+			return !slices.Contains(o.Words, "granted") && anyStep(o.Steps, movesLock)
 		})
 	}
-	if w.held != nil && t == w.until && !blocksLeaveLockAlone(w.held) && s.Row < w.held.Row {
+	if w.held != nil && t == w.until && anyNested(w.held, movesLock) && s.Row < w.held.Row {
 		return false // it may come before the release of the same tick
 	}
 	w.held, w.until = s, w.end(s, t)
@@ -153,11 +153,11 @@ func (w *holderWalk) end(s *Step, start int64) int64 {
 	released := false
 	for _, o := range s.Outcomes {
 		for _, b := range o.Steps {
-			if leavesLockAlone(b) || slices.Contains(o.Words, "denied") {
+			if !anyStep([]*Step{b}, movesLock) || slices.Contains(o.Words, "denied") {
 				continue
 			}
 			n := w.value(b.When.At)
-			plain := b.Verb == Release && b.As == "" && len(b.Messages) == 0 && blocksLeaveLockAlone(b) && slices.Contains(o.Words, "granted")
+			plain := b.Verb == Release && b.As == "" && len(b.Messages) == 0 && !anyNested(b, movesLock) && slices.Contains(o.Words, "granted")
 			if !plain || released || n == unknown || start+n > until { // a late release may free a later grant
 				return unknown
 			}
@@ -167,18 +167,8 @@ func (w *holderWalk) end(s *Step, start int64) int64 {
 	return until
 }
 
-// leavesLockAlone reports whether neither a step nor its blocks can change who holds the lock.
-func leavesLockAlone(s *Step) bool {
-	return (s.Verb == Read || s.Verb == Check || s.Verb.Writes()) && blocksLeaveLockAlone(s)
-}
-
-func blocksLeaveLockAlone(s *Step) bool {
-	return !slices.ContainsFunc(s.Outcomes, func(o *Outcome) bool { return !allLeaveLockAlone(o.Steps) })
-}
-
-func allLeaveLockAlone(steps []*Step) bool {
-	return !slices.ContainsFunc(steps, func(s *Step) bool { return !leavesLockAlone(s) })
-}
+// movesLock reports whether a step can change who holds the lock.
+func movesLock(s *Step) bool { return s.Verb != Read && s.Verb != Check && !s.Verb.Writes() }
 
 func (w *holderWalk) warn(s *Step) {
 	who := s.Actor.Client

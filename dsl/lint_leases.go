@@ -25,13 +25,13 @@ func (c *checker) lateLines() {
 		w.means = c.meansLate(sc, roots)
 		moves := map[string]int{} // by client: what may move a lease of it
 		ownerCheck, _ := c.word(sc, "owner-check")
-		visitSteps(roots, func(s *Step) {
+		for s := range WalkSteps(roots...) {
 			if s.Verb == Acquire || s.Verb == Renew {
 				moves[s.Actor.Client]++
 			}
 			// Another client may extend the lease, and so does a server whose clock stands.
 			w.means = w.means || s.As != "" || s.Frozen || ownerCheck != "on" && (s.Verb == Renew || s.Watchdog != nil)
-		})
+		}
 		for _, s := range roots {
 			w.acquire(s, moves[s.Actor.Client] > 1 || s.When.Kind == Every)
 		}
@@ -95,7 +95,7 @@ func (w *lateWalk) acquire(s *Step, moved bool) {
 		ttl = w.value(s.TTL.N)
 	}
 	for _, o := range s.Outcomes {
-		if s.Verb == Acquire && slices.Contains(o.Words, "granted") && ttl != unknown && !slices.ContainsFunc(o.Steps, keepsLease) {
+		if s.Verb == Acquire && slices.Contains(o.Words, "granted") && ttl != unknown && !anyStep(o.Steps, keepsLease) {
 			w.lines(o.Steps, s, ttl, 0)
 			continue
 		}
@@ -121,12 +121,8 @@ func (w *lateWalk) accept(s *Step) {
 	}
 }
 
-// keepsLease tells whether a line or its blocks move the lease or pause the client.
-func keepsLease(s *Step) bool {
-	return s.Verb == Acquire || s.Verb == Renew || s.Verb == Pause || slices.ContainsFunc(s.Outcomes, func(o *Outcome) bool {
-		return slices.ContainsFunc(o.Steps, keepsLease)
-	})
-}
+// keepsLease reports whether a step moves the lease or pauses the client.
+func keepsLease(s *Step) bool { return s.Verb == Acquire || s.Verb == Renew || s.Verb == Pause }
 
 // lines looks at the lines of a block; since is the least number of ticks between the grant and the block.
 func (w *lateWalk) lines(list []*Step, acquire *Step, ttl, since int64) {

@@ -25,19 +25,12 @@ func (c *checker) outvoted() {
 			}
 		}
 	}
-	var walk func(steps []*Step, b ballot)
-	walk = func(steps []*Step, b ballot) {
-		for _, s := range steps {
+	for i, sc := range c.scopes {
+		for s := range WalkSteps(sc.body.Steps...) {
 			if s.Verb == Acquire && !s.Answered {
-				c.askedTooFew(s, b)
-			}
-			for _, o := range s.Outcomes {
-				walk(o.Steps, b)
+				c.askedTooFew(s, votes[i])
 			}
 		}
-	}
-	for i, sc := range c.scopes {
-		walk(sc.body.Steps, votes[i])
 	}
 }
 

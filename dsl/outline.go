@@ -1,6 +1,10 @@
 package dsl
 
-import "github.com/alecthomas/participle/v2/lexer"
+import (
+	"slices"
+
+	"github.com/alecthomas/participle/v2/lexer"
+)
 
 // Statement is a line of a file as it is written, with the blocks that belong to it. Its offsets are places in the text.
 type Statement struct {
@@ -8,6 +12,7 @@ type Statement struct {
 	Lo, Hi int            // the whole lines, with the blocks
 	Blocks [][]*Statement // several where one outcome follows another
 	Last   int            // where the line begins that closes the last block; Hi without one
+	Spans  []Span         // of each closed block, from its "when" or its opening brace to its closing brace
 }
 
 // Token is a word, a number, a text or a sign of a line, as it is written.
@@ -15,11 +20,23 @@ type Token struct {
 	Text   string
 	Number bool
 	At     Pos
+	Word   bool // a name or a keyword
+}
+
+// Tokens splits any text into tokens. It includes comments and leaves out white space.
+func Tokens(text string) []Token {
+	return outlined(slices.DeleteFunc(scan(text), func(t lexer.Token) bool { return t.Type == tokWhitespace || t.Type == tokNewline || t.EOF() }))
 }
 
 // Outline gives the lines of a text and how they are nested. It checks nothing: use it on a text that Parse takes.
 func Outline(src []byte) []*Statement {
-	f := readFile("", src)
+	if len(src) > MaxFileSize {
+		return nil
+	}
+	f, text := &file{named: map[string]bool{}, numbers: map[string]bool{}, params: map[string]bool{}}, string(src)
+	tokens := scan(text)
+	f.split(text, tokens)
+	f.splitSubtractions(tokens)
 	list, _ := statements(f.rows, false)
 	end := func(r *row) int {
 		if r.number < len(f.rows) {
@@ -36,10 +53,13 @@ func Outline(src []byte) []*Statement {
 			}
 			o := &Statement{Tokens: outlined(s.row.tokens), Lo: s.row.start.Offset, Hi: end(s.row)}
 			o.Last = o.Hi
+			opening := s.row
 			for _, p := range s.parts {
 				o.Blocks = append(o.Blocks, outline(p.list))
 				if p.end != nil {
 					o.Last, o.Hi = p.end.start.Offset, end(p.end)
+					o.Spans = append(o.Spans, f.span(opening.blockStart(), after(p.end.tokens[0].Pos, "}")))
+					opening = p.end
 				}
 			}
 			out = append(out, o)
@@ -49,10 +69,20 @@ func Outline(src []byte) []*Statement {
 	return outline(list)
 }
 
+// blockStart returns the position of the "when WORD {" or "{" that ends the row.
+func (r *row) blockStart() lexer.Position {
+	n := len(r.tokens)
+	if n >= 3 && r.tokens[n-3].Value == "when" {
+		return r.tokens[n-3].Pos
+	}
+	return r.tokens[n-1].Pos
+}
+
 func outlined(tokens []lexer.Token) []Token {
 	out := make([]Token, len(tokens))
 	for i, t := range tokens {
-		out[i] = Token{t.Value, t.Type == tokInt, toPos(t.Pos)}
+		word := slices.Contains([]lexer.TokenType{tokServer, tokKeyword, tokHyphen, tokIdent, tokLogic}, t.Type)
+		out[i] = Token{Text: t.Value, Number: t.Type == tokInt, At: toPos(t.Pos), Word: word}
 	}
 	return out
 }

@@ -83,6 +83,9 @@ func walkTree(v reflect.Value, visit func(node any) bool) {
 			walkTree(v.Elem(), visit)
 		}
 	case reflect.Struct:
+		if v.Type() == reflect.TypeFor[lexer.Position]() {
+			return
+		}
 		for i := range v.NumField() {
 			walkTree(v.Field(i), visit)
 		}
