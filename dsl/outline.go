@@ -33,7 +33,7 @@ func Outline(src []byte) []*Statement {
 	if len(src) > MaxFileSize {
 		return nil
 	}
-	f, text := &file{named: map[string]bool{}, numbers: map[string]bool{}, params: map[string]bool{}}, string(src)
+	f, text := &file{misnamed: map[string]bool{}, named: map[string]bool{}, numbers: map[string]bool{}, params: map[string]bool{}}, string(src)
 	tokens := scan(text)
 	f.split(text, tokens)
 	f.splitSubtractions(tokens)
