@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"dlock/dsl"
@@ -84,4 +85,84 @@ func cellFlags(b *dsl.Block) string {
 		flags = append(flags, "--set "+dsl.ShellWord(a.Name+"="+value))
 	}
 	return strings.Join(flags, " ")
+}
+
+// theRun names the block of a command about single runs: the run of that name or the one cell that is left of a sweep; nil for all runs.
+func theRun(s *source, name string, over []compile.Override) ([]string, error) {
+	if name == "" {
+		return nil, nil
+	}
+	b := blockNamed(s.script, name)
+	if b == nil {
+		return nil, noRun(name, blockNames(s.script, dsl.RunBlock, dsl.ExploreBlock, dsl.SweepBlock))
+	}
+	return []string{name}, oneCell(b, over)
+}
+
+// onlyRun checks the overrides, and the name of a run, of a command that knows runs alone.
+func onlyRun(s *source, over []compile.Override, run string) error {
+	if run == "" {
+		return settable(s, over, runsElseFamilies(s.script))
+	}
+	b := blockNamed(s.script, run)
+	if b == nil {
+		return noRun(run, blockNames(s.script, dsl.RunBlock, dsl.ExploreBlock, dsl.SweepBlock))
+	}
+	if err := oneCell(b, over); err != nil {
+		return err
+	}
+	return settable(s, over, []string{run})
+}
+
+// runsElseFamilies lists the blocks that a command which knows runs alone takes when none is named: the runs, or without any the
+// families, which overrides may close.
+func runsElseFamilies(s *dsl.Script) []string {
+	var runs []string
+	for _, b := range s.Blocks {
+		if b.Kind == dsl.RunBlock {
+			runs = append(runs, b.Name)
+		}
+	}
+	if len(runs) > 0 {
+		return runs
+	}
+	return familyNames(s, "")
+}
+
+// familyNames lists the explore blocks of a script, or the one that is asked for.
+func familyNames(s *dsl.Script, run string) []string {
+	if run != "" {
+		return []string{run}
+	}
+	var names []string
+	for _, b := range s.Blocks {
+		if b.Kind == dsl.ExploreBlock {
+			names = append(names, b.Name)
+		}
+	}
+	return names
+}
+
+// runNames lists the runs and sweeps of a script.
+func runNames(s *dsl.Script) []string {
+	var names []string
+	for _, b := range s.Blocks {
+		names = append(names, b.Name)
+	}
+	return names
+}
+
+func noRun(run string, known []string) error {
+	slices.Sort(known)
+	known = slices.Compact(known)
+	switch n := dsl.Nearest(run, known); {
+	case n != "":
+		return fmt.Errorf("there is no run %q; did you mean %q?", run, n)
+	case len(known) == 0:
+		return fmt.Errorf("there is no run %q: the file has no runs with names", run)
+	}
+	for i := range known {
+		known[i] = strconv.Quote(known[i])
+	}
+	return fmt.Errorf("there is no run %q; there is %s", run, strings.Join(known, ", "))
 }

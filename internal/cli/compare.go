@@ -60,21 +60,6 @@ run that --run names, or else the file's first run.`,
 	return cmd
 }
 
-// oneScript reads a script where a folder is no use; nil if its faults have been shown.
-func (a *app) oneScript(name string) (*source, error) {
-	if name == stdinName {
-		return a.script(name), nil
-	}
-	name, info, err := findFile(name)
-	switch {
-	case err != nil:
-		return nil, err
-	case info.IsDir():
-		return nil, fmt.Errorf("%s is a folder; this command takes one file", shown(name))
-	}
-	return a.script(name), nil
-}
-
 func (a *app) compare(ctx context.Context, s *source, configurations []string, run, format string) error {
 	if len(configurations) > maxConfigurations {
 		return fmt.Errorf("at most %d configurations can be compared", maxConfigurations)

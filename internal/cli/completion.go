@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"errors"
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -134,3 +136,32 @@ func letNames(s *dsl.Script) []string {
 
 // completeAxes offers "NAME=" for --over.
 func completeAxes(cmd *cobra.Command) { completeSet(cmd, "over") }
+
+func (a *app) completionCommand() *cobra.Command {
+	shells := []string{"bash", "zsh", "fish", "powershell"}
+	return &cobra.Command{
+		Use:   "completion SHELL",
+		Short: "Print the script that lets the Tab key of a shell complete dlock commands",
+		Example: `source <(dlock completion bash)
+dlock completion fish > dlock.fish`,
+		Long: fmt.Sprintf(`SHELL is %s. The first example is for the shell that is open; to have it in each new one, put the line into
+~/.bashrc. With zsh, put the same line with zsh in it into ~/.zshrc, after compinit. With fish, write the script to
+~/.config/fish/completions/dlock.fish.`, either(shells)),
+		ValidArgs: shells,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 1 {
+				switch root := cmd.Root(); args[0] {
+				case "bash":
+					return root.GenBashCompletionV2(a.buffered, true)
+				case "zsh":
+					return root.GenZshCompletion(a.buffered)
+				case "fish":
+					return root.GenFishCompletion(a.buffered, true)
+				case "powershell":
+					return root.GenPowerShellCompletionWithDesc(a.buffered)
+				}
+			}
+			return errors.New("dlock completion needs a shell: " + either(shells))
+		},
+	}
+}

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -10,8 +9,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"dlock/dsl"
-	"dlock/dsl/compile"
 	"dlock/internal/disk"
 	"dlock/internal/report/picture"
 	"dlock/internal/report/run"
@@ -70,32 +67,6 @@ With --at the picture ends after that tick: a row of such pictures tells the sto
 	addForce(cmd, &force)
 	completeRuns(cmd)
 	return cmd
-}
-
-// singleRuns runs a script for a command about single runs: all of them, or the one of a name. There is no file if it has errors, which
-// were shown.
-func (a *app) singleRuns(ctx context.Context, s *source, name string, over []compile.Override) (*study.File, error) {
-	only, err := theRun(s, name, over)
-	if err != nil {
-		return nil, err
-	}
-	file, err := a.study(ctx, s, over, only)
-	if err != nil || file == nil {
-		return nil, err
-	}
-	return file, a.passed(s, file)
-}
-
-// theRun names the block of a command about single runs: the run of that name or the one cell that is left of a sweep; nil for all runs.
-func theRun(s *source, name string, over []compile.Override) ([]string, error) {
-	if name == "" {
-		return nil, nil
-	}
-	b := blockNamed(s.script, name)
-	if b == nil {
-		return nil, noRun(name, blockNames(s.script, dsl.RunBlock, dsl.ExploreBlock, dsl.SweepBlock))
-	}
-	return []string{name}, oneCell(b, over)
 }
 
 func (a *app) figure(file *study.File, source []byte, at int64, out string) error {

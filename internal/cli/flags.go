@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -139,4 +140,71 @@ func commandsWith(root *cobra.Command, name string) []string {
 	}
 	slices.Sort(with)
 	return with
+}
+
+// choice is a flag that is one of a few words.
+type choice struct {
+	value *string
+	words []string
+	given bool
+}
+
+// String gives the word.
+func (c *choice) String() string {
+	if c.value == nil {
+		return ""
+	}
+	return *c.value
+}
+
+// Set takes one of the words.
+func (c *choice) Set(s string) error {
+	if !slices.Contains(c.words, s) {
+		return errors.New("it must be " + either(c.words))
+	}
+	if c.given && *c.value != s {
+		return fmt.Errorf("%s was asked for before; leave one of them out", *c.value)
+	}
+	*c.value, c.given = s, true
+	return nil
+}
+
+// Type stands for the flag's value in the help.
+func (c *choice) Type() string { return strings.Join(c.words, "|") }
+
+// columns is a flag that is a width.
+type columns struct{ value *int }
+
+// String gives the width; 0 is none.
+func (c *columns) String() string {
+	if c.value == nil || *c.value == 0 {
+		return ""
+	}
+	return strconv.Itoa(*c.value)
+}
+
+// Set takes a width that pages can have.
+func (c *columns) Set(s string) error {
+	n, err := strconv.Atoi(s)
+	if err != nil || n < minWidth || n > maxWidth {
+		return fmt.Errorf("it must be a number from %d to %d", minWidth, maxWidth)
+	}
+	*c.value = n
+	return nil
+}
+
+// Type stands for the flag's value in the help.
+func (c *columns) Type() string { return "N" }
+
+// addFull registers --full for a command that shows less without it.
+func (a *app) addFull(cmd *cobra.Command) {
+	cmd.Flags().BoolVar(&a.full, "full", false, "show everything, not only the answer and what proves it")
+}
+
+// workers gives the number of workers that --jobs asks for.
+func workers(jobs int) int {
+	if jobs == 0 {
+		return runtime.GOMAXPROCS(0)
+	}
+	return jobs
 }

@@ -111,20 +111,6 @@ func settable(s *source, over []compile.Override, blocks []string) error {
 	return nil
 }
 
-// familyNames lists the explore blocks of a script, or the one that is asked for.
-func familyNames(s *dsl.Script, run string) []string {
-	if run != "" {
-		return []string{run}
-	}
-	var names []string
-	for _, b := range s.Blocks {
-		if b.Kind == dsl.ExploreBlock {
-			names = append(names, b.Name)
-		}
-	}
-	return names
-}
-
 // misfit names the first value that a hole does not have, and what to do; "" if there is none.
 func misfit(s *source, over []compile.Override, blocks []string) (text, hint string) {
 	m := compile.FindMisfit(s.script, over, blocks)

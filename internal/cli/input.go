@@ -412,3 +412,42 @@ func isDir(name string) bool {
 	info, err := os.Stat(name)
 	return err == nil && info.IsDir()
 }
+
+// oneScript reads a script where a folder is no use; nil if its faults have been shown.
+func (a *app) oneScript(name string) (*source, error) {
+	if name == stdinName {
+		return a.script(name), nil
+	}
+	name, info, err := findFile(name)
+	switch {
+	case err != nil:
+		return nil, err
+	case info.IsDir():
+		return nil, fmt.Errorf("%s is a folder; this command takes one file", shown(name))
+	}
+	return a.script(name), nil
+}
+
+// oneText reads a schedule without looking for faults: whoever asks for help sends a file that does not run.
+func (a *app) oneText(name string) ([]byte, error) {
+	if name != stdinName {
+		found, info, err := findFile(name)
+		switch {
+		case err != nil:
+			return nil, err
+		case info.IsDir():
+			return nil, fmt.Errorf("%s is a folder; this command takes one file", shown(name))
+		}
+		name = found
+	}
+	text, err := a.read(name)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(text) > link.MaxText:
+		return nil, fmt.Errorf("%s is too large: a schedule has at most %d bytes", shown(name), link.MaxText)
+	case !utf8.Valid(text):
+		return nil, fmt.Errorf("%s is no text in UTF-8", shown(name))
+	}
+	return text, nil
+}

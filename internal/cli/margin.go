@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/analysis/margin"
@@ -43,14 +42,6 @@ either way. Every shift of up to %d ticks is tried. In a file with larger times,
 	addFormat(cmd, &format, "text", "json")
 	completeRuns(cmd)
 	return cmd
-}
-
-// oneFile is cobra's check of arguments where exactly one file is needed.
-func oneFile(cmd *cobra.Command, args []string) error {
-	if len(args) != 1 {
-		return fmt.Errorf("%s needs one file, as in `%s`", cmd.CommandPath(), firstExample(cmd))
-	}
-	return nil
 }
 
 func (a *app) margin(ctx context.Context, s *source, over []compile.Override, run, format string) error {
@@ -95,34 +86,4 @@ func stopReason(ctx context.Context) string {
 		return "interrupted"
 	}
 	return "a limit was reached"
-}
-
-// onlyRun checks the overrides, and the name of a run, of a command that knows runs alone.
-func onlyRun(s *source, over []compile.Override, run string) error {
-	if run == "" {
-		return settable(s, over, runsElseFamilies(s.script))
-	}
-	b := blockNamed(s.script, run)
-	if b == nil {
-		return noRun(run, blockNames(s.script, dsl.RunBlock, dsl.ExploreBlock, dsl.SweepBlock))
-	}
-	if err := oneCell(b, over); err != nil {
-		return err
-	}
-	return settable(s, over, []string{run})
-}
-
-// runsElseFamilies lists the blocks that a command which knows runs alone takes when none is named: the runs, or without any the
-// families, which overrides may close.
-func runsElseFamilies(s *dsl.Script) []string {
-	var runs []string
-	for _, b := range s.Blocks {
-		if b.Kind == dsl.RunBlock {
-			runs = append(runs, b.Name)
-		}
-	}
-	if len(runs) > 0 {
-		return runs
-	}
-	return familyNames(s, "")
 }

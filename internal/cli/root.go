@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -159,109 +158,6 @@ func commandNames(root *cobra.Command) []string {
 	return names
 }
 
-// helpCommand is cobra's, except that an unknown topic is an error.
-func helpCommand() *cobra.Command {
-	return &cobra.Command{
-		Use:   "help [COMMAND]",
-		Short: "Show the help of a command",
-		Example: `dlock help
-dlock help run`,
-		ValidArgsFunction: func(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
-			return commandNames(cmd.Root()), cobra.ShellCompDirectiveNoFileComp
-		},
-		RunE: func(cmd *cobra.Command, args []string) error {
-			about, rest, err := cmd.Root().Find(args)
-			if err != nil || len(rest) > 0 {
-				return knownCommand(cmd.Root(), args)
-			}
-			return about.Help()
-		},
-	}
-}
-
-func (a *app) completionCommand() *cobra.Command {
-	shells := []string{"bash", "zsh", "fish", "powershell"}
-	return &cobra.Command{
-		Use:   "completion SHELL",
-		Short: "Print the script that lets the Tab key of a shell complete dlock commands",
-		Example: `source <(dlock completion bash)
-dlock completion fish > dlock.fish`,
-		Long: fmt.Sprintf(`SHELL is %s. The first example is for the shell that is open; to have it in each new one, put the line into
-~/.bashrc. With zsh, put the same line with zsh in it into ~/.zshrc, after compinit. With fish, write the script to
-~/.config/fish/completions/dlock.fish.`, either(shells)),
-		ValidArgs: shells,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if len(args) == 1 {
-				switch root := cmd.Root(); args[0] {
-				case "bash":
-					return root.GenBashCompletionV2(a.buffered, true)
-				case "zsh":
-					return root.GenZshCompletion(a.buffered)
-				case "fish":
-					return root.GenFishCompletion(a.buffered, true)
-				case "powershell":
-					return root.GenPowerShellCompletionWithDesc(a.buffered)
-				}
-			}
-			return errors.New("dlock completion needs a shell: " + either(shells))
-		},
-	}
-}
-
-// choice is a flag that is one of a few words.
-type choice struct {
-	value *string
-	words []string
-	given bool
-}
-
-// String gives the word.
-func (c *choice) String() string {
-	if c.value == nil {
-		return ""
-	}
-	return *c.value
-}
-
-// Set takes one of the words.
-func (c *choice) Set(s string) error {
-	if !slices.Contains(c.words, s) {
-		return errors.New("it must be " + either(c.words))
-	}
-	if c.given && *c.value != s {
-		return fmt.Errorf("%s was asked for before; leave one of them out", *c.value)
-	}
-	*c.value, c.given = s, true
-	return nil
-}
-
-// Type stands for the flag's value in the help.
-func (c *choice) Type() string { return strings.Join(c.words, "|") }
-
-// columns is a flag that is a width.
-type columns struct{ value *int }
-
-// String gives the width; 0 is none.
-func (c *columns) String() string {
-	if c.value == nil || *c.value == 0 {
-		return ""
-	}
-	return strconv.Itoa(*c.value)
-}
-
-// Set takes a width that pages can have.
-func (c *columns) Set(s string) error {
-	n, err := strconv.Atoi(s)
-	if err != nil || n < minWidth || n > maxWidth {
-		return fmt.Errorf("it must be a number from %d to %d", minWidth, maxWidth)
-	}
-	*c.value = n
-	return nil
-}
-
-// Type stands for the flag's value in the help.
-func (c *columns) Type() string { return "N" }
-
 // either lists words as in "a, b or c".
 func either(words []string) string {
 	if len(words) < 2 {
@@ -269,4 +165,10 @@ func either(words []string) string {
 	}
 	last := len(words) - 1
 	return strings.Join(words[:last], ", ") + " or " + words[last]
+}
+
+// Tree gives all commands with their help, for programs that write manuals of it. None of them can be run.
+func Tree() *cobra.Command {
+	silent := Streams{Out: io.Discard, Err: io.Discard, Env: func(string) (string, bool) { return "", false }}
+	return newApp(silent).allCommands()
 }

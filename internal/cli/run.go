@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/internal/report/family"
 	"dlock/internal/study"
@@ -67,19 +66,6 @@ breaks a law, unless --strict.`,
 	completeRuns(cmd)
 	a.addWatch(cmd)
 	return cmd
-}
-
-// files is cobra's check of arguments where at least one file is needed.
-func files(cmd *cobra.Command, args []string) error {
-	if len(args) == 0 {
-		return fmt.Errorf("%s needs a file, a folder or - for standard input, as in `%s`", cmd.CommandPath(), firstExample(cmd))
-	}
-	return nil
-}
-
-func firstExample(cmd *cobra.Command) string {
-	line, _, _ := strings.Cut(cmd.Example, "\n")
-	return strings.TrimSpace(line)
 }
 
 func (a *app) run(ctx context.Context, found []input, over []compile.Override, run string, p *printer, strict bool) error {
@@ -230,31 +216,16 @@ func where(file, run string) string {
 	return shown(file) + ", " + strconv.Quote(run)
 }
 
-// runNames lists the runs and sweeps of a script.
-func runNames(s *dsl.Script) []string {
-	var names []string
-	for _, b := range s.Blocks {
-		names = append(names, b.Name)
+// singleRuns runs a script for a command about single runs: all of them, or the one of a name. There is no file if it has errors, which
+// were shown.
+func (a *app) singleRuns(ctx context.Context, s *source, name string, over []compile.Override) (*study.File, error) {
+	only, err := theRun(s, name, over)
+	if err != nil {
+		return nil, err
 	}
-	return names
-}
-
-func noRun(run string, known []string) error {
-	slices.Sort(known)
-	known = slices.Compact(known)
-	switch n := dsl.Nearest(run, known); {
-	case n != "":
-		return fmt.Errorf("there is no run %q; did you mean %q?", run, n)
-	case len(known) == 0:
-		return fmt.Errorf("there is no run %q: the file has no runs with names", run)
+	file, err := a.study(ctx, s, over, only)
+	if err != nil || file == nil {
+		return nil, err
 	}
-	for i := range known {
-		known[i] = strconv.Quote(known[i])
-	}
-	return fmt.Errorf("there is no run %q; there is %s", run, strings.Join(known, ", "))
-}
-
-// addFull registers --full for a command that shows less without it.
-func (a *app) addFull(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&a.full, "full", false, "show everything, not only the answer and what proves it")
+	return file, a.passed(s, file)
 }

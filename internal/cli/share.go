@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
@@ -64,28 +63,4 @@ func checkSite(site string) error {
 		return fmt.Errorf("%q is no address: it has a blank or a character that nobody sees", site)
 	}
 	return nil
-}
-
-// oneText reads a schedule without looking for faults: whoever asks for help sends a file that does not run.
-func (a *app) oneText(name string) ([]byte, error) {
-	if name != stdinName {
-		found, info, err := findFile(name)
-		switch {
-		case err != nil:
-			return nil, err
-		case info.IsDir():
-			return nil, fmt.Errorf("%s is a folder; this command takes one file", shown(name))
-		}
-		name = found
-	}
-	text, err := a.read(name)
-	switch {
-	case err != nil:
-		return nil, err
-	case len(text) > link.MaxText:
-		return nil, fmt.Errorf("%s is too large: a schedule has at most %d bytes", shown(name), link.MaxText)
-	case !utf8.Valid(text):
-		return nil, fmt.Errorf("%s is no text in UTF-8", shown(name))
-	}
-	return text, nil
 }

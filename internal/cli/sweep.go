@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime"
 
 	"github.com/spf13/cobra"
 
@@ -13,14 +12,6 @@ import (
 	"dlock/internal/report/family"
 	"dlock/internal/study"
 )
-
-// workers gives the number of workers that --jobs asks for.
-func workers(jobs int) int {
-	if jobs == 0 {
-		return runtime.GOMAXPROCS(0)
-	}
-	return jobs
-}
 
 // maxListed is how many cells are listed one by one: about what a spreadsheet takes, and a few hundred MiB of memory.
 const maxListed = 1_000_000

@@ -4,6 +4,8 @@ import (
 	"runtime"
 	"runtime/debug"
 	"strings"
+
+	"github.com/spf13/cobra"
 )
 
 // nextVersion is the release that the source leads to.
@@ -45,4 +47,14 @@ func version(info *debug.BuildInfo) string {
 		about += ", changed since"
 	}
 	return name + " (" + about + ")"
+}
+
+func (a *app) versionCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:     "version",
+		Short:   "Print the version",
+		Example: "  dlock version",
+		Args:    cobra.NoArgs,
+		RunE:    func(*cobra.Command, []string) error { return a.printVersion() },
+	}
 }
