@@ -8,6 +8,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
+	"dlock/internal/study/override"
 )
 
 // blockNamed gives the block of that name, nil without one.
@@ -102,7 +103,7 @@ func theRun(s *source, name string, over []compile.Override) ([]string, error) {
 // onlyRun checks the overrides, and the name of a run, of a command that knows runs alone.
 func onlyRun(s *source, over []compile.Override, run string) error {
 	if run == "" {
-		return settable(s, over, runsElseFamilies(s.script))
+		return override.Check(s.script, s.text, over, runsElseFamilies(s.script))
 	}
 	b := blockNamed(s.script, run)
 	if b == nil {
@@ -111,7 +112,7 @@ func onlyRun(s *source, over []compile.Override, run string) error {
 	if err := oneCell(b, over); err != nil {
 		return err
 	}
-	return settable(s, over, []string{run})
+	return override.Check(s.script, s.text, over, []string{run})
 }
 
 // runsElseFamilies lists the blocks that a command which knows runs alone takes when none is named: the runs, or without any the

@@ -13,6 +13,7 @@ import (
 	"dlock/internal/disk"
 	"dlock/internal/report"
 	"dlock/internal/report/ci"
+	"dlock/internal/source/display"
 	"dlock/internal/study"
 )
 
@@ -121,7 +122,7 @@ func (a *app) fix(found []input) error {
 			return err
 		}
 		a.flush()
-		fmt.Fprintf(a.err, "fixed %s in %s\n", count(all, "word"), shown(in.name))
+		fmt.Fprintf(a.err, "fixed %s in %s\n", count(all, "word"), display.Path(in.name))
 	}
 	return nil
 }

@@ -11,15 +11,13 @@ import (
 	"io/fs"
 	"os"
 	"os/signal"
-	"path/filepath"
 	"runtime/debug"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
 
+	"dlock/internal/source/display"
 	"dlock/internal/study"
 )
 
@@ -169,14 +167,14 @@ func (a *app) fail(err error) {
 		a.end(unusable)
 	}
 	a.flush()
-	fmt.Fprintf(a.err, "dlock: %s\n", printable(message(err)))
+	fmt.Fprintf(a.err, "dlock: %s\n", display.Text(message(err)))
 }
 
 // message words an error; one of the operating system's is said shortly.
 func message(err error) string {
 	var p *fs.PathError
 	if errors.As(err, &p) && errors.Is(err, p) && err.Error() == p.Error() {
-		return fmt.Sprintf("%s: %v", shown(p.Path), cause(p))
+		return fmt.Sprintf("%s: %v", display.Path(p.Path), display.Cause(p))
 	}
 	return err.Error()
 }
@@ -186,28 +184,7 @@ func (a *app) blame(fault any, stack []byte) {
 	a.end(broken)
 	a.flush()
 	fmt.Fprintf(a.err, "dlock: a fault of dlock's own, not of your script: %s\n"+
-		"Please report it together with the script and this command line.\n\n%s", printable(fmt.Sprint(fault)), stack)
-}
-
-// shown gives a name from outside as it may be printed: control characters are spelled out, and a path has slashes on every system.
-func shown(name string) string {
-	name = filepath.ToSlash(name)
-	if q := strconv.Quote(name); strings.Contains(q, `\`) {
-		return q[1 : len(q)-1]
-	}
-	return name
-}
-
-// printable spells out the control characters of a message that may hold text from outside.
-func printable(text string) string {
-	lines := strings.Split(text, "\n")
-	for i, l := range lines {
-		if strings.ContainsFunc(l, func(r rune) bool { return !strconv.IsPrint(r) && r != '\t' }) {
-			q := strconv.Quote(l)
-			lines[i] = strings.ReplaceAll(q[1:len(q)-1], `\"`, `"`)
-		}
-	}
-	return strings.Join(lines, "\n")
+		"Please report it together with the script and this command line.\n\n%s", display.Text(fmt.Sprint(fault)), stack)
 }
 
 // sink is a stream that swallows everything after its first error, so that printing needs no checks; the error is told

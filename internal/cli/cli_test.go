@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"dlock/internal/scripttest/golden"
 	"dlock/internal/testutil/effort"
 )
 
@@ -111,7 +112,7 @@ func TestWalk(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	got, passed, err := walk("s", maxWalked)
+	got, passed, err := golden.Scripts("s", golden.MaxWalked)
 	want := []string{"s/a.dlk", "s/b.dlk", "s/link.dlk", "s/named.dlk/d.dlk", "s/sub/c.dlk"}
 	for i := range got {
 		got[i] = filepath.ToSlash(got[i])
@@ -137,10 +138,10 @@ func TestWalkHasALimit(t *testing.T) {
 	t.Chdir(t.TempDir())
 	put(t, "s/a.dlk", "")
 	put(t, "s/sub/b.dlk", "")
-	if got, _, err := walk("s", 3); err != nil || len(got) != 2 {
+	if got, _, err := golden.Scripts("s", 3); err != nil || len(got) != 2 {
 		t.Errorf("3 files and folders: %q, %v", got, err)
 	}
-	got, _, err := walk("s", 2)
+	got, _, err := golden.Scripts("s", 2)
 	if want := "s: more than 2 files and folders are below it; name a smaller folder"; err == nil || got != nil || err.Error() != want {
 		t.Errorf("one too many: %q, %v, want %s", got, err, want)
 	}
@@ -164,28 +165,6 @@ func TestInterruptedIsInconclusive(t *testing.T) {
 	a.fail(errors.New("any other"))
 	if a.worst != unusable {
 		t.Errorf("ends with %d", a.worst)
-	}
-}
-
-func TestConfigurations(t *testing.T) {
-	tests := []struct {
-		axes []string
-		want string // "" for an error
-	}{
-		{[]string{"fencing=off,on"}, "[{fencing off}] [{fencing on}]"},
-		{[]string{"a=1..3:2", "b=x,-4"}, "[{a 1} {b x}] [{a 1} {b -4}] [{a 3} {b x}] [{a 3} {b -4}]"},
-		{[]string{"a=-999999999999999999..999999999999999999:999999999999999999"}, "[{a -999999999999999999}] [{a 0}] [{a 999999999999999999}]"},
-		{[]string{"a=-999999999999999999..999999999999999999"}, ""},
-		{[]string{"a=3..1"}, ""},
-		{[]string{"a"}, ""},
-		{[]string{"a=1..9", "b=1..9"}, ""},
-	}
-	for _, tt := range tests {
-		got, err := configurations(tt.axes)
-		text := strings.Trim(fmt.Sprint(got), "[]")
-		if want := strings.Trim(tt.want, "[]"); err != nil != (want == "") || err == nil && text != want {
-			t.Errorf("configurations(%q) = %s, %v, want %s", tt.axes, text, err, want)
-		}
 	}
 }
 
@@ -391,23 +370,6 @@ func TestWhatIsHeldIsFinished(t *testing.T) {
 		}
 		if !held && a.attention.hold() {
 			t.Error("a command that was left behind may still begin to write")
-		}
-	}
-}
-
-func TestConfigurationPartsKeepNamesAndTextsWhole(t *testing.T) {
-	names := []string{"late", "late, by one", "a=b"}
-	for text, want := range map[string][]string{
-		"late, by one":          {"late, by one"},
-		"late, by one,stall=3":  {"late, by one", "stall=3"},
-		"late,stall=3":          {"late", "stall=3"},
-		"a=b,servers=3":         {"a=b", "servers=3"},
-		`initial="a,b",stall=3`: {`initial="a,b"`, "stall=3"},
-		"fencing=on,servers=3":  {"fencing=on", "servers=3"},
-		"later, and more,x=1":   {"later", " and more", "x=1"},
-	} {
-		if got := configurationParts(text, names); !slices.Equal(got, want) {
-			t.Errorf("%s: got %q, want %q", text, got, want)
 		}
 	}
 }

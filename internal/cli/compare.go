@@ -14,10 +14,8 @@ import (
 	"dlock/internal/report"
 	"dlock/internal/report/family"
 	"dlock/internal/study"
+	"dlock/internal/study/override"
 )
-
-// maxConfigurations bounds what is put beside each other: more columns than this nobody reads, and no page holds.
-const maxConfigurations = 64
 
 func (a *app) compareCommand() *cobra.Command {
 	var run, format string
@@ -61,8 +59,8 @@ run that --run names, or else the file's first run.`,
 }
 
 func (a *app) compare(ctx context.Context, s *source, configurations []string, run, format string) error {
-	if len(configurations) > maxConfigurations {
-		return fmt.Errorf("at most %d configurations can be compared", maxConfigurations)
+	if len(configurations) > override.MaxConfigurations {
+		return fmt.Errorf("at most %d configurations can be compared", override.MaxConfigurations)
 	}
 	base, err := baseRun(s.script, run)
 	if err != nil {
@@ -147,7 +145,7 @@ func besideAsIs(s *dsl.Script, base, text string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	plain := asIs
+	plain := override.AsIs
 	if len(only) > 0 && only[0] != base && len(over) > 0 {
 		plain = only[0]
 	}
@@ -167,8 +165,8 @@ func configuration(s *dsl.Script, base, text string) (only []string, over []comp
 			names = append(names, b.Name)
 		}
 	}
-	parts := configurationParts(text, slices.Concat(names, sweeps))
-	if text == asIs && !slices.Contains(names, asIs) {
+	parts := override.Split(text, slices.Concat(names, sweeps))
+	if text == override.AsIs && !slices.Contains(names, override.AsIs) {
 		parts = nil
 	}
 	for i, part := range parts {
@@ -180,46 +178,17 @@ func configuration(s *dsl.Script, base, text string) (only []string, over []comp
 			base = part
 			continue
 		}
-		o, err := override(part)
+		o, err := override.Parse(part)
 		if err != nil {
 			return nil, nil, err
 		}
 		over = append(over, o)
 	}
-	if err := setOnce(over); err != nil {
+	if err := override.Unique(over); err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", text, err)
 	}
 	if base != "" {
 		only = []string{base}
 	}
 	return only, over, nil
-}
-
-// configurationParts splits a configuration at its commas. A name that it begins with stays whole, and so does a text in quotes:
-// both may hold commas of their own.
-func configurationParts(text string, names []string) []string {
-	first := ""
-	for _, n := range names {
-		if len(n) > len(first) && (text == n || strings.HasPrefix(text, n+",")) {
-			first = n
-		}
-	}
-	var parts []string
-	if first != "" {
-		if parts = append(parts, first); text == first {
-			return parts
-		}
-		text = text[len(first)+1:]
-	}
-	quoted, from := false, 0
-	for i, c := range text {
-		switch {
-		case c == '"':
-			quoted = !quoted
-		case c == ',' && !quoted:
-			parts = append(parts, text[from:i])
-			from = i + 1
-		}
-	}
-	return append(parts, text[from:])
 }

@@ -12,6 +12,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/internal/scripttest/golden"
+	"dlock/internal/study/override"
 )
 
 // complete offers fixed words for a flag.
@@ -52,7 +53,7 @@ func assignments(scripts []string, word string) ([]string, cobra.ShellCompDirect
 	var words []string
 	name, _, given := strings.Cut(part, "=")
 	if !given {
-		for _, n := range append(scriptWords(scripts, letNames), dsl.SettingNames()...) {
+		for _, n := range append(scriptWords(scripts, override.LetNames), dsl.SettingNames()...) {
 			words = append(words, before+n+"=")
 		}
 	}
@@ -111,27 +112,6 @@ func scriptWords(args []string, words func(*dsl.Script) []string) []string {
 	}
 	slices.Sort(all)
 	return slices.Compact(all)
-}
-
-// letNames lists what --set can name besides the settings: lets, and lines that may be there.
-func letNames(s *dsl.Script) []string {
-	var names []string
-	add := func(b *dsl.Body) {
-		for _, l := range b.Lets {
-			names = append(names, l.Name)
-		}
-		for _, st := range b.Steps {
-			if st.Maybe != nil && st.Maybe.Name != "" {
-				names = append(names, st.Maybe.Name)
-			}
-		}
-	}
-	add(&s.Body)
-	for _, b := range s.Blocks {
-		add(&b.Body)
-	}
-	slices.Sort(names)
-	return slices.Compact(names)
 }
 
 // completeAxes offers "NAME=" for --over.

@@ -18,6 +18,7 @@ import (
 	"dlock/internal/disk"
 	"dlock/internal/report"
 	"dlock/internal/scripttest/golden"
+	"dlock/internal/source/display"
 	"dlock/scenarios"
 )
 
@@ -205,16 +206,16 @@ func (a *app) writeExamples(files []disk.File) error {
 		case err != nil:
 			return err
 		case !bytes.Equal(old, f.Text):
-			return fmt.Errorf("%s exists and differs from the example, so nothing was written", shown(f.Path))
+			return fmt.Errorf("%s exists and differs from the example, so nothing was written", display.Path(f.Path))
 		}
 	}
 	if err := a.write(missing, nil); err != nil {
 		return err
 	}
 	if len(files) == 1 {
-		a.printf("%s\n", shown(files[0].Path))
+		a.printf("%s\n", display.Path(files[0].Path))
 	} else {
-		a.printf("%s in %s\n", count(len(files), "schedule"), shown(filepath.Dir(files[0].Path)))
+		a.printf("%s in %s\n", count(len(files), "schedule"), display.Path(filepath.Dir(files[0].Path)))
 	}
 	a.next(files[0])
 	return nil

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"dlock/internal/scripttest/golden"
 )
 
 func TestStarterHolds(t *testing.T) {
@@ -163,7 +165,7 @@ func TestExamplesAreWrittenOverNothing(t *testing.T) {
 func TestListsKeepNamesWhole(t *testing.T) {
 	root := filepath.Join("..", "..")
 	t.Chdir(root)
-	names, _, err := walk("scenarios", maxWalked)
+	names, _, err := golden.Scripts("scenarios", golden.MaxWalked)
 	if err != nil || len(names) == 0 {
 		t.Fatal(names, err)
 	}

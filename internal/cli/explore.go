@@ -14,7 +14,9 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/internal/report/family"
+	"dlock/internal/source/display"
 	"dlock/internal/study"
+	"dlock/internal/study/override"
 )
 
 func (a *app) exploreCommand() *cobra.Command {
@@ -152,7 +154,7 @@ func (a *app) explore(cmd *cobra.Command, args []string, f exploreFlags) error {
 		return noRun(f.run, known)
 	}
 	if sum.closed == len(found) {
-		return fmt.Errorf("no file below %s has an explore block or leaves anything open", shown(strings.Join(args, " ")))
+		return fmt.Errorf("no file below %s has an explore block or leaves anything open", display.Path(strings.Join(args, " ")))
 	}
 	if x.several && f.format != "json" {
 		a.printf("\n%s\n", sum)
@@ -181,10 +183,10 @@ func (x *exploration) read() error {
 		parts, err := study.ReadParts(f)
 		f.Close() //nolint:errcheck // nothing was written
 		if err != nil {
-			return fmt.Errorf("%s: %w", shown(name), err)
+			return fmt.Errorf("%s: %w", display.Path(name), err)
 		}
 		for i := range parts {
-			parts[i].From = shown(name)
+			parts[i].From = display.Path(name)
 		}
 		x.opts.Parts = append(x.opts.Parts, parts...)
 	}
@@ -200,7 +202,7 @@ func (a *app) exploreFile(ctx context.Context, s *source, x *exploration) ([]str
 		x.other = otherKind(s.script, b)
 		return nil, nil
 	}
-	if err := settable(s, x.list, familyNames(s.script, x.run)); err != nil {
+	if err := override.Check(s.script, s.text, x.list, familyNames(s.script, x.run)); err != nil {
 		return nil, err
 	}
 	st, ds := study.Open(s.script, x.list, x.split...)
@@ -210,20 +212,20 @@ func (a *app) exploreFile(ctx context.Context, s *source, x *exploration) ([]str
 	st.WithSource(s.text)
 	names := st.Families()
 	if len(names) == 0 {
-		return nil, fmt.Errorf("%s %w", shown(s.name), errNothingOpen)
+		return nil, fmt.Errorf("%s %w", display.Path(s.name), errNothingOpen)
 	}
 	chosen := names
 	if x.run != "" {
 		chosen = slices.DeleteFunc(slices.Clone(names), func(n string) bool { return n != x.run })
 	}
 	if x.emit != "" && len(chosen) > 1 {
-		return nil, fmt.Errorf("%s has several explore blocks: name the one whose member --emit writes with --run", shown(s.name))
+		return nil, fmt.Errorf("%s has several explore blocks: name the one whose member --emit writes with --run", display.Path(s.name))
 	}
 	if len(chosen) == 0 {
 		return names, nil
 	}
 	if err := knownHoles(st, chosen, x.split); err != nil {
-		return nil, fmt.Errorf("%s: %w", shown(s.name), err)
+		return nil, fmt.Errorf("%s: %w", display.Path(s.name), err)
 	}
 	file := &study.File{Script: s.script}
 	a.attention.hold()                                               // to the end: what a stopped search found is printed and written

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"dlock/internal/disk"
+	"dlock/internal/source/display"
 	"dlock/internal/study"
 )
 
@@ -35,14 +36,14 @@ func (a *app) shardDone(ctx context.Context, s *source, file *study.File, x *exp
 			}
 		}
 		if e.Halted {
-			goesOn := fmt.Sprintf("; `--resume %s` goes on", shown(x.out))
+			goesOn := fmt.Sprintf("; `--resume %s` goes on", display.Path(x.out))
 			switch {
 			case e.Stopped == study.TooMany:
 				goesOn = ""
 			case e.Part.Begun == nil && ctx.Err() == nil:
-				goesOn = fmt.Sprintf("; `--resume %s` goes on, with a larger --limit", shown(x.out))
+				goesOn = fmt.Sprintf("; `--resume %s` goes on, with a larger --limit", display.Path(x.out))
 			}
-			a.fail(failf(inconclusive, "%s: %s%s", where(s.name, e.Name), e.Stopped, goesOn))
+			a.fail(failf(inconclusive, "%s: %s%s", display.Block(s.name, e.Name), e.Stopped, goesOn))
 		}
 	}
 	a.printf("shard %s: %d of %s, %s members\n", x.shard, done, count(int(slices), "slice"), study.Grouped(members))
@@ -51,7 +52,7 @@ func (a *app) shardDone(ctx context.Context, s *source, file *study.File, x *exp
 		if strings.Contains(name, " ") {
 			name = strconv.Quote(name)
 		}
-		fmt.Fprintf(a.err, "dlock: %s: %s for %d shards; `--split %s`, with every shard and the merge, makes more\n", shown(s.name),
+		fmt.Fprintf(a.err, "dlock: %s: %s for %d shards; `--split %s`, with every shard and the merge, makes more\n", display.Path(s.name),
 			count(int(slices), "slice"), x.opts.Shards, name)
 	}
 	return nil
@@ -61,14 +62,14 @@ func (a *app) shardDone(ctx context.Context, s *source, file *study.File, x *exp
 func (a *app) emit(ctx context.Context, x *exploration) error {
 	switch {
 	case x.wit == nil && ctx.Err() != nil:
-		return failf(inconclusive, "%s was not written: interrupted before a member that breaks such a law was located", shown(x.emit))
+		return failf(inconclusive, "%s was not written: interrupted before a member that breaks such a law was located", display.Path(x.emit))
 	case x.wit == nil && a.worst == inconclusive:
-		return failf(inconclusive, "%s was not written: no member that was looked at breaks such a law", shown(x.emit))
+		return failf(inconclusive, "%s was not written: no member that was looked at breaks such a law", display.Path(x.emit))
 	case x.wit == nil:
-		return failf(refuted, "%s was not written: no member breaks such a law", shown(x.emit))
+		return failf(refuted, "%s was not written: no member breaks such a law", display.Path(x.emit))
 	case x.wit.Source == "":
 		return failf(refuted, "%s was not written: lines of a file cannot say in which order things happen within the ticks of the smallest "+
-			"member that breaks %s; --law names another law", shown(x.emit), x.wit.Law)
+			"member that breaks %s; --law names another law", display.Path(x.emit), x.wit.Law)
 	}
 	if err := a.write([]disk.File{{Path: x.emit, Text: []byte(x.wit.Source)}}, nil); err != nil {
 		return err

@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"dlock/dsl"
+	"dlock/internal/source/display"
 	"dlock/internal/study"
+	"dlock/internal/study/override"
 	"dlock/internal/study/promela"
 )
 
@@ -26,7 +28,7 @@ func (a *app) exportPromela(args []string, x *exploration) error {
 	if s == nil {
 		return nil
 	}
-	if err := settable(s, x.list, familyNames(s.script, x.run)); err != nil {
+	if err := override.Check(s.script, s.text, x.list, familyNames(s.script, x.run)); err != nil {
 		return err
 	}
 	st, ds := study.Open(s.script, x.list)
@@ -38,9 +40,9 @@ func (a *app) exportPromela(args []string, x *exploration) error {
 	case name != "" && blockNamed(s.script, name) != nil && blockNamed(s.script, name).Kind != dsl.ExploreBlock:
 		return otherKind(s.script, blockNamed(s.script, name))
 	case len(names) == 0:
-		return fmt.Errorf("%s %w", shown(s.name), errNothingOpen)
+		return fmt.Errorf("%s %w", display.Path(s.name), errNothingOpen)
 	case name == "" && len(names) > 1:
-		return fmt.Errorf("%s has several explore blocks: name the one that --export writes with --run", shown(s.name))
+		return fmt.Errorf("%s has several explore blocks: name the one that --export writes with --run", display.Path(s.name))
 	case name == "":
 		name = names[0]
 	}
@@ -57,9 +59,9 @@ func (a *app) exportPromela(args []string, x *exploration) error {
 	var un *promela.UnsupportedError
 	switch {
 	case errors.As(err, &un) && un.Line > 0:
-		return fmt.Errorf("%s:%d: %s", shown(s.name), un.Line, un.Reason())
+		return fmt.Errorf("%s:%d: %s", display.Path(s.name), un.Line, un.Reason())
 	case err != nil:
-		return fmt.Errorf("%s: %w", shown(s.name), err)
+		return fmt.Errorf("%s: %w", display.Path(s.name), err)
 	}
 	a.printf("%s", b.String())
 	return nil

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"dlock/internal/report/export"
+	"dlock/internal/source/display"
 	"dlock/internal/study"
 )
 
@@ -66,16 +67,16 @@ func onlyOne(file *study.File) (*study.Run, error) {
 	}
 	switch len(runs) {
 	case 0:
-		return nil, fmt.Errorf("%s has no single run; --set makes one of a sweep's cells", shown(file.Script.File))
+		return nil, fmt.Errorf("%s has no single run; --set makes one of a sweep's cells", display.Path(file.Script.File))
 	case 1:
 		return runs[0], nil
 	}
-	return nil, fmt.Errorf("%s has %d runs; choose one with --run: %s", shown(file.Script.File), len(runs), series(names))
+	return nil, fmt.Errorf("%s has %d runs; choose one with --run: %s", display.Path(file.Script.File), len(runs), series(names))
 }
 
 func (a *app) export(file *study.File, r *study.Run, to string) error {
 	if r.Inconclusive() {
-		a.fail(failf(inconclusive, "%s: a limit was reached at tick %d; what comes after is not known", where(file.Script.File, r.Name), r.Record.Last))
+		a.fail(failf(inconclusive, "%s: a limit was reached at tick %d; what comes after is not known", display.Block(file.Script.File, r.Name), r.Record.Last))
 	}
 	title := export.Title(file, r)
 	switch to {

@@ -12,6 +12,7 @@ import (
 	"dlock/internal/disk"
 	"dlock/internal/report/picture"
 	"dlock/internal/report/run"
+	"dlock/internal/source/display"
 	"dlock/internal/study"
 )
 
@@ -41,7 +42,7 @@ With --at the picture ends after that tick: a row of such pictures tells the sto
 				return errors.New("--at needs a tick, which is 0 or more")
 			}
 			if ext := filepath.Ext(out); ext != "" && !strings.EqualFold(ext, ".svg") {
-				return fmt.Errorf("-o %s: the picture is an SVG file; name it %s.svg", shown(out), shown(strings.TrimSuffix(out, ext)))
+				return fmt.Errorf("-o %s: the picture is an SVG file; name it %s.svg", display.Path(out), display.Path(strings.TrimSuffix(out, ext)))
 			}
 			if out != stdinName {
 				if err := checkTargets([]target{{"-o", out}}, args, force); err != nil {
@@ -76,7 +77,7 @@ func (a *app) figure(file *study.File, source []byte, at int64, out string) erro
 			continue
 		}
 		if it.Run.Inconclusive() {
-			a.fail(failf(inconclusive, "%s: a limit was reached at tick %d; what comes after is not known", where(file.Script.File, it.Run.Name), it.Run.Record.Last))
+			a.fail(failf(inconclusive, "%s: a limit was reached at tick %d; what comes after is not known", display.Block(file.Script.File, it.Run.Name), it.Run.Record.Last))
 		}
 		for _, s := range run.Scenes(it.Run) {
 			if at >= 0 {
@@ -86,7 +87,7 @@ func (a *app) figure(file *study.File, source []byte, at int64, out string) erro
 		}
 	}
 	if len(scenes) == 0 {
-		return fmt.Errorf("%s has no single run to draw; --set makes one of a sweep's cells", shown(file.Script.File))
+		return fmt.Errorf("%s has no single run to draw; --set makes one of a sweep's cells", display.Path(file.Script.File))
 	}
 	var b bytes.Buffer
 	if err := picture.SVG(&b, file.Script.Title, scenes); err != nil {

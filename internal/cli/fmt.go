@@ -12,6 +12,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/internal/disk"
+	"dlock/internal/source/display"
 	"dlock/internal/source/lineend"
 )
 
@@ -66,13 +67,13 @@ func (a *app) fmtCommand() *cobra.Command {
 					a.printf("%s", out)
 				case same:
 				case diffs:
-					a.printf("%s", printable(string(diff.Diff(s.name+".orig", text, s.name, out))))
+					a.printf("%s", display.Text(string(diff.Diff(s.name+".orig", text, s.name, out))))
 				case list || check:
-					a.printf("%s\n", shown(in.name))
+					a.printf("%s\n", display.Path(in.name))
 					if check { // standard output stays a plain list of files
 						line, reason := layoutDifference(string(text), string(out))
 						a.flush()
-						fmt.Fprintf(a.err, "%s:%d: %s\n", shown(in.name), line, printable(reason))
+						fmt.Fprintf(a.err, "%s:%d: %s\n", display.Path(in.name), line, display.Text(reason))
 					}
 				}
 			}

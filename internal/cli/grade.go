@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -11,6 +12,8 @@ import (
 	"dlock/dsl/compile"
 	"dlock/internal/analysis/grade"
 	sheet "dlock/internal/analysis/grade/report"
+	"dlock/internal/scripttest/golden"
+	"dlock/internal/source/display"
 	"dlock/internal/study"
 )
 
@@ -72,18 +75,15 @@ func (a *app) key(name string) (*grade.Key, error) {
 	}
 	key, err := grade.NewKey(s.script)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", shown(s.name), err)
+		return nil, fmt.Errorf("%s: %w", display.Path(s.name), err)
 	}
 	return key, nil
 }
 
-// Limits of one answer. A run of a file of this size ends within seconds and takes at most 1 GiB; between two runs the time is looked at.
-const (
-	maxAnswer  = 64 << 10 // bytes
-	answerTime = 10 * time.Second
-)
+// answerTime is the timeout for one answer, checked between its runs.
+const answerTime = 10 * time.Second
 
-func (a *app) grade(ctx context.Context, key *grade.Key, all []answer) (*sheet.Sheet, error) {
+func (a *app) grade(ctx context.Context, key *grade.Key, all []grade.Submission) (*sheet.Sheet, error) {
 	s := &sheet.Sheet{Key: key}
 	bar := a.progress("answers")
 	defer bar.stop()
@@ -107,20 +107,20 @@ func (a *app) grade(ctx context.Context, key *grade.Key, all []answer) (*sheet.S
 }
 
 // gradeOne grades an answer. Whatever is wrong with that is told in its row; an error is about the whole command.
-func (a *app) gradeOne(ctx context.Context, key *grade.Key, one *answer) (told sheet.Answer, err error) {
+func (a *app) gradeOne(ctx context.Context, key *grade.Key, one *grade.Submission) (told sheet.Answer, err error) {
 	defer func() {
 		if fault := recover(); fault != nil {
 			a.end(broken)
-			told, err = sheet.Refused(one.name, fmt.Sprintf("a fault of dlock's own, not of this file; please report it: %v", fault), key), nil
+			told, err = sheet.Refused(one.Name, fmt.Sprintf("a fault of dlock's own, not of this file; please report it: %v", fault), key), nil
 		}
 	}()
-	text, err := one.read()
+	text, err := one.Read()
 	if err != nil {
-		return sheet.Refused(one.name, err.Error(), key), nil
+		return sheet.Refused(one.Name, err.Error(), key), nil
 	}
-	script, ds := compile.Parse(one.name, text)
+	script, ds := compile.Parse(one.Name, text)
 	if ds.HasErrors() {
-		return sheet.Refused(one.name, sheet.Fault(ds), key), nil
+		return sheet.Refused(one.Name, sheet.Fault(ds), key), nil
 	}
 	limited, cancel := context.WithTimeout(ctx, answerTime)
 	defer cancel()
@@ -130,11 +130,43 @@ func (a *app) gradeOne(ctx context.Context, key *grade.Key, one *answer) (told s
 	case ctx.Err() != nil:
 		return told, ctx.Err()
 	case errors.As(err, &wrong):
-		return sheet.Refused(one.name, sheet.Fault(wrong.Diagnostics), key), nil
+		return sheet.Refused(one.Name, sheet.Fault(wrong.Diagnostics), key), nil
 	case errors.Is(err, context.DeadlineExceeded):
-		return sheet.Refused(one.name, fmt.Sprintf("it takes longer than %v", answerTime), key), nil
+		return sheet.Refused(one.Name, fmt.Sprintf("it takes longer than %v", answerTime), key), nil
 	case err != nil:
-		return sheet.Refused(one.name, err.Error(), key), nil
+		return sheet.Refused(one.Name, err.Error(), key), nil
 	}
-	return sheet.Tell(one.name, marks), nil
+	return sheet.Tell(one.Name, marks), nil
+}
+
+// handedIn lists the answers that arguments name: files, and everything below folders, sorted by name. A link in a folder is not
+// followed, since it may lead to what others wrote or to a file without end. The key is no answer.
+func handedIn(args []string, key string) ([]grade.Submission, error) {
+	var all []grade.Submission
+	for _, arg := range args {
+		name, info, err := findFile(arg)
+		switch {
+		case err != nil:
+			return nil, err
+		case !info.IsDir():
+			all = append(all, grade.Submission{Path: name, Name: name})
+		default:
+			below, err := grade.Submissions(filepath.Clean(name), key, golden.MaxWalked-len(all))
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, below...)
+		}
+	}
+	if len(args) == 1 {
+		for i := range all { // the folder says nothing about who handed it in
+			if rel, err := filepath.Rel(args[0], all[i].Path); err == nil && rel != "." {
+				all[i].Name = rel
+			}
+		}
+	}
+	if len(all) == 0 {
+		return nil, failf(refuted, "nobody has handed in a file below %s", display.Path(args[0]))
+	}
+	return all, nil
 }

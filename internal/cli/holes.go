@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -9,7 +8,9 @@ import (
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
+	"dlock/internal/source/display"
 	"dlock/internal/study"
+	"dlock/internal/study/override"
 )
 
 // passed refuses a file of which there is nothing to run, since all that was asked for are families of many members.
@@ -37,7 +38,7 @@ func allOpen(s *source, open []study.Passed) error {
 		names = append(names, strconv.Quote(p.Name))
 	}
 	return fmt.Errorf("%s: %s leave holes open: check every member with `dlock explore %s`, or take one block with --run and close it with --set",
-		shown(s.name), series(names), dsl.ShellFile(s.name))
+		display.Path(s.name), series(names), dsl.ShellFile(s.name))
 }
 
 // refuseOpen refuses what passed refuses, for a command that does not run the file by itself: the block of that name, or a
@@ -61,7 +62,7 @@ func refuseOpen(s *source, over []compile.Override, run string) error {
 // leftOpen says how to close a family, or to check all of it.
 func leftOpen(s *source, open *study.Passed) error {
 	var names, closable, set []string
-	known := append(letNames(s.script), dsl.SettingNames()...)
+	known := append(override.LetNames(s.script), dsl.SettingNames()...)
 	for _, h := range open.Open {
 		if h.In >= 0 && slices.Contains(known, open.Open[h.In].Name) {
 			continue // it goes with its line, which is left out by name
@@ -75,7 +76,7 @@ func leftOpen(s *source, open *study.Passed) error {
 	if len(blockNames(s.script, dsl.ExploreBlock)) > 1 {
 		only = " --run " + dsl.ShellWord(open.Name)
 	}
-	what, check := shown(s.name), "check every member with `dlock explore "+dsl.ShellFile(s.name)+only+"`"
+	what, check := display.Path(s.name), "check every member with `dlock explore "+dsl.ShellFile(s.name)+only+"`"
 	if open.Name != "" {
 		what += fmt.Sprintf(": %q", open.Name)
 	}
@@ -97,41 +98,4 @@ func series(words []string) string {
 		return strings.Join(words, "")
 	}
 	return strings.Join(words[:len(words)-1], ", ") + " and " + words[len(words)-1]
-}
-
-// settable finds overrides that a script has no place for, and values that a hole of the named blocks does not have; without
-// names it looks at all blocks.
-func settable(s *source, over []compile.Override, blocks []string) error {
-	if err := knownNames(s.script, over); err != nil {
-		return err
-	}
-	if text, hint := misfit(s, over, blocks); text != "" {
-		return fmt.Errorf("%s; %s", text, hint)
-	}
-	return nil
-}
-
-// misfit names the first value that a hole does not have, and what to do; "" if there is none.
-func misfit(s *source, over []compile.Override, blocks []string) (text, hint string) {
-	m := compile.FindMisfit(s.script, over, blocks)
-	switch {
-	case m == nil:
-		return "", ""
-	case m.Hole.Kind == dsl.MaybeHole:
-		return fmt.Sprintf("%s: %s is a `maybe` line and cannot be %q", where(s.name, m.Block), m.Name, m.Value), "1 means that the line is there, 0 that it is not"
-	}
-	return fmt.Sprintf("%s: %s is `%s`, and %s is not one of its values", where(s.name, m.Block), m.Name, holeText(s, m.Hole), m.Value), "set one of them, or change the file"
-}
-
-// maxHoleText is how much of a hole is quoted, in bytes; a list can have any length.
-const maxHoleText = 60
-
-// holeText quotes a hole as the file writes it, which is plain ASCII.
-func holeText(s *source, h *dsl.Hole) string {
-	text := cmp.Or(s.script.Written, string(s.text))
-	text = strings.Join(strings.Fields(text[h.Span.Start.Offset:h.Span.End.Offset]), " ")
-	if len(text) > maxHoleText {
-		return text[:maxHoleText] + "…"
-	}
-	return text
 }

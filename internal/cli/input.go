@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"math/big"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
@@ -20,7 +20,9 @@ import (
 	"dlock/internal/report"
 	"dlock/internal/report/picture"
 	"dlock/internal/scripttest/golden"
+	"dlock/internal/share"
 	"dlock/internal/share/link"
+	"dlock/internal/source/display"
 	"dlock/internal/study"
 	"dlock/internal/web"
 )
@@ -71,7 +73,7 @@ func few(names []string) []string {
 	const most = 5
 	var all []string
 	for _, n := range names[:min(len(names), most)] {
-		all = append(all, shown(n))
+		all = append(all, display.Path(n))
 	}
 	if more := len(names) - len(all); more > 0 {
 		all = append(all, fmt.Sprintf("%d more", more))
@@ -103,13 +105,13 @@ func (a *app) inputs(args []string) []input {
 			add(input{name: filepath.Clean(arg)})
 		default:
 			root := filepath.Clean(arg)
-			names, passed, err := walk(root, maxWalked)
+			names, passed, err := golden.Scripts(root, golden.MaxWalked)
 			if err != nil {
 				a.fail(err)
 			}
 			for _, n := range passed {
 				a.flush()
-				fmt.Fprintf(a.err, "dlock: %s is skipped: the name of a script ends with %s in lower case\n", shown(n), golden.ScriptExt)
+				fmt.Fprintf(a.err, "dlock: %s is skipped: the name of a script ends with %s in lower case\n", display.Path(n), golden.ScriptExt)
 			}
 			for _, n := range names {
 				add(input{name: n, root: root})
@@ -123,7 +125,7 @@ func (a *app) inputs(args []string) []input {
 // similar name is offered, or the example of that name.
 func findFile(arg string) (string, fs.FileInfo, error) {
 	info, err := os.Stat(arg)
-	if err != nil && isLink(arg) { // it may be too long for the name of a file
+	if err != nil && share.IsLink(arg) { // it may be too long for the name of a file
 		return arg, nil, errLink
 	}
 	if !errors.Is(err, fs.ErrNotExist) {
@@ -135,10 +137,10 @@ func findFile(arg string) (string, fs.FileInfo, error) {
 		}
 	}
 	if near := similar(arg); near != "" {
-		err = fmt.Errorf("%s: %w; did you mean %s?", shown(arg), cause(err), shown(near))
+		err = fmt.Errorf("%s: %w; did you mean %s?", display.Path(arg), display.Cause(err), display.Path(near))
 	} else if e, none := exampleNamed(bare(filepath.Base(arg))); none == nil {
 		file := bare(arg) + golden.ScriptExt
-		err = fmt.Errorf("%s: %w; `dlock examples %s -o %s` writes the example of this name", shown(arg), cause(err), e.name, dsl.ShellFile(file))
+		err = fmt.Errorf("%s: %w; `dlock examples %s -o %s` writes the example of this name", display.Path(arg), display.Cause(err), e.name, dsl.ShellFile(file))
 	}
 	return arg, nil, err
 }
@@ -179,75 +181,9 @@ func similar(arg string) string {
 func (a *app) someInputs(args []string) ([]input, error) {
 	found := a.inputs(args)
 	if len(found) == 0 && a.worst == ok {
-		return nil, failf(refuted, "there is no %s file below %s", golden.ScriptExt, shown(strings.Join(args, " ")))
+		return nil, failf(refuted, "there is no %s file below %s", golden.ScriptExt, display.Path(strings.Join(args, " ")))
 	}
 	return found, nil
-}
-
-// maxWalked is how many files and folders are looked at below one argument: enough for a large project, and so few that a slip such
-// as `dlock run /` ends within seconds.
-const maxWalked = 100_000
-
-// walk lists the scripts below a folder, sorted by name. With more than most files and folders below it, it gives an error
-// and no script. It follows symbolic links, each folder once, and passes over
-// hidden names and whatever is no plain file. Files whose names would be those of scripts in small letters come apart: on
-// some systems X.DLK and x.dlk are one file, on others they are two with one golden.
-func walk(root string, most int) (names, passed []string, err error) {
-	var errs []error
-	been := map[string]bool{}
-	seen := 0
-	var visit func(dir string)
-	visit = func(dir string) {
-		if seen > most {
-			return
-		}
-		place, err := filepath.EvalSymlinks(dir)
-		if err != nil {
-			errs = append(errs, err)
-			return
-		}
-		if abs, err := filepath.Abs(place); err == nil {
-			place = abs
-		}
-		if been[place] {
-			return
-		}
-		been[place] = true
-		entries, err := os.ReadDir(dir)
-		if err != nil {
-			errs = append(errs, err)
-		}
-		if seen += len(entries); seen > most {
-			return
-		}
-		for _, e := range entries {
-			path := filepath.Join(dir, e.Name())
-			if golden.Hidden(e.Name()) {
-				continue
-			}
-			info, err := os.Stat(path)
-			switch {
-			case errors.Is(err, fs.ErrNotExist): // a link that leads nowhere
-			case err != nil:
-				errs = append(errs, err)
-			case info.IsDir():
-				visit(path)
-			case info.Mode().IsRegular() && filepath.Ext(path) == golden.ScriptExt:
-				names = append(names, path)
-			case info.Mode().IsRegular() && isScript(path):
-				passed = append(passed, path)
-			}
-		}
-	}
-	visit(root)
-	if seen > most {
-		return nil, nil, fmt.Errorf("%s: more than %s files and folders are below it; name a smaller folder", shown(root), study.Grouped(big.NewInt(int64(most))))
-	}
-	// A backslash sorts after digits and capitals, and a slash before them.
-	bySlashes := func(a, b string) int { return strings.Compare(filepath.ToSlash(a), filepath.ToSlash(b)) }
-	slices.SortFunc(names, bySlashes)
-	slices.SortFunc(passed, bySlashes)
-	return names, passed, errors.Join(errs...)
 }
 
 // read gives a script's text: at most one byte more than a script may have, so that nothing larger is ever held and the
@@ -264,7 +200,7 @@ func (a *app) read(name string) ([]byte, error) {
 	}
 	text, err := io.ReadAll(io.LimitReader(r, dsl.MaxFileSize+1))
 	if err != nil {
-		return nil, fmt.Errorf("cannot read %s: %w", shown(name), err)
+		return nil, fmt.Errorf("cannot read %s: %w", display.Path(name), err)
 	}
 	return text, madeOf(name, text)
 }
@@ -278,21 +214,12 @@ func madeOf(name string, text []byte) error {
 		what = "report"
 	case bytes.HasPrefix(text, []byte(picture.Begins)):
 		what = "figure"
-	case isLink(string(text)):
+	case share.IsLink(string(text)):
 		what, command = "link", "open"
 	default:
 		return nil
 	}
-	return fmt.Errorf("%s is a %s and no schedule; `dlock %s %s` gives back the schedule in it", shown(name), what, command, dsl.ShellFile(name))
-}
-
-// isLink tells whether a text is nothing but a link to a schedule. A comment may begin like one.
-func isLink(text string) bool {
-	if len(text) > link.MaxLength || strings.ContainsAny(strings.TrimSpace(text), " \t") {
-		return false
-	}
-	_, err := link.Read(strings.Join(strings.Fields(text), "")) // mail programs break long links into lines
-	return err == nil
+	return fmt.Errorf("%s is a %s and no schedule; `dlock %s %s` gives back the schedule in it", display.Path(name), what, command, dsl.ShellFile(name))
 }
 
 // script reads and parses a file; nil, once its diagnostics have been shown, if it cannot be run. Mere warnings wait for
@@ -423,7 +350,7 @@ func (a *app) oneScript(name string) (*source, error) {
 	case err != nil:
 		return nil, err
 	case info.IsDir():
-		return nil, fmt.Errorf("%s is a folder; this command takes one file", shown(name))
+		return nil, fmt.Errorf("%s is a folder; this command takes one file", display.Path(name))
 	}
 	return a.script(name), nil
 }
@@ -436,7 +363,7 @@ func (a *app) oneText(name string) ([]byte, error) {
 		case err != nil:
 			return nil, err
 		case info.IsDir():
-			return nil, fmt.Errorf("%s is a folder; this command takes one file", shown(name))
+			return nil, fmt.Errorf("%s is a folder; this command takes one file", display.Path(name))
 		}
 		name = found
 	}
@@ -445,9 +372,9 @@ func (a *app) oneText(name string) ([]byte, error) {
 	case err != nil:
 		return nil, err
 	case len(text) > link.MaxText:
-		return nil, fmt.Errorf("%s is too large: a schedule has at most %d bytes", shown(name), link.MaxText)
+		return nil, fmt.Errorf("%s is too large: a schedule has at most %d bytes", display.Path(name), link.MaxText)
 	case !utf8.Valid(text):
-		return nil, fmt.Errorf("%s is no text in UTF-8", shown(name))
+		return nil, fmt.Errorf("%s is no text in UTF-8", display.Path(name))
 	}
 	return text, nil
 }

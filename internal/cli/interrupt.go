@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"dlock/audit"
+	"dlock/internal/source/display"
 	"dlock/internal/study"
 )
 
@@ -119,10 +120,10 @@ func (a *app) searching(bar *progress) func(done, total int64) {
 func cutOff(s *source, err error) error {
 	var stopped *study.StoppedError
 	if !errors.As(err, &stopped) {
-		return failf(inconclusive, "%s: %s", shown(s.name), cutShort)
+		return failf(inconclusive, "%s: %s", display.Path(s.name), cutShort)
 	}
 	sw := stopped.Sweep
-	lines := []string{fmt.Sprintf("%s: interrupted; %d of %d cells were run, and the rest is not known", where(s.name, sw.Name), stopped.Done, sw.Cells)}
+	lines := []string{fmt.Sprintf("%s: interrupted; %d of %d cells were run, and the rest is not known", display.Block(s.name, sw.Name), stopped.Done, sw.Cells)}
 	for l := range audit.NumLaws {
 		if n := sw.Broken[l]; n > 0 {
 			lines = append(lines, fmt.Sprintf("%s is broken in %d of them", l, n))

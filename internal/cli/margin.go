@@ -11,6 +11,7 @@ import (
 	"dlock/engine"
 	"dlock/internal/analysis/margin"
 	marginpage "dlock/internal/analysis/margin/report"
+	"dlock/internal/source/display"
 )
 
 func (a *app) marginCommand() *cobra.Command {
@@ -66,13 +67,13 @@ func (a *app) margin(ctx context.Context, s *source, over []compile.Override, ru
 		switch {
 		case !r.Short():
 		case r.Limit != engine.NoLimit:
-			a.fail(failf(inconclusive, "%s: the run reached a limit, so its verdicts are not known", where(s.name, r.Name)))
+			a.fail(failf(inconclusive, "%s: the run reached a limit, so its verdicts are not known", display.Block(s.name, r.Name)))
 		default:
-			a.fail(failf(inconclusive, "%s: %s; not every shift was tried", where(s.name, r.Name), stopReason(ctx)))
+			a.fail(failf(inconclusive, "%s: %s; not every shift was tried", display.Block(s.name, r.Name), stopReason(ctx)))
 		}
 	}
 	if f.Skipped > 0 {
-		return failf(inconclusive, "%s: %s; %d of %d runs were not examined", shown(s.name), stopReason(ctx), f.Skipped, f.Skipped+len(f.Runs))
+		return failf(inconclusive, "%s: %s; %d of %d runs were not examined", display.Path(s.name), stopReason(ctx), f.Skipped, f.Skipped+len(f.Runs))
 	}
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"dlock/internal/analysis/mutate"
 	mutatepage "dlock/internal/analysis/mutate/report"
+	"dlock/internal/source/display"
 )
 
 func (a *app) mutateCommand() *cobra.Command {
@@ -90,7 +91,7 @@ func (a *app) mutate(ctx context.Context, name string, jobs int) (*mutate.File, 
 	if s == nil {
 		return nil, nil //nolint:nilnil // the diagnostics have been shown
 	}
-	bar := a.progress("changes of " + shown(s.name))
+	bar := a.progress("changes of " + display.Path(s.name))
 	defer bar.stop()
 	f, ds, err := mutate.Of(ctx, s.name, s.text, mutate.Options{Jobs: jobs, Progress: a.searching(bar)})
 	bar.stop()
@@ -98,7 +99,7 @@ func (a *app) mutate(ctx context.Context, name string, jobs int) (*mutate.File, 
 		return nil, err
 	}
 	if f.Short() {
-		a.fail(failf(inconclusive, "%s: %s; %s", shown(s.name), stopReason(ctx), unseen(f)))
+		a.fail(failf(inconclusive, "%s: %s; %s", display.Path(s.name), stopReason(ctx), unseen(f)))
 	}
 	return f, nil
 }

@@ -13,6 +13,7 @@ import (
 
 	"dlock/internal/disk"
 	"dlock/internal/scripttest/golden"
+	"dlock/internal/source/display"
 )
 
 // starter is what dlock new writes. What stands above the title describes the schedule in every transcript.
@@ -83,12 +84,12 @@ func (a *app) newCommand() *cobra.Command {
 			left, err := disk.Create(name, text)
 			a.leftBehind(left)
 			if errors.Is(err, fs.ErrExist) {
-				return fmt.Errorf("%s exists and was not changed", shown(name))
+				return fmt.Errorf("%s exists and was not changed", display.Path(name))
 			}
 			if err != nil {
 				return err
 			}
-			a.printf("%s\n", shown(name))
+			a.printf("%s\n", display.Path(name))
 			a.next(disk.File{Path: name, Text: text})
 			return nil
 		},
@@ -115,7 +116,7 @@ func scriptName(path string) error {
 		why = "it begins or ends with a space"
 	case strings.ContainsFunc(base, func(r rune) bool { return !strconv.IsPrint(r) }):
 		why = "it has a character that cannot be printed"
-	case isScript(base) && stem == base:
+	case golden.IsScript(base) && stem == base:
 		why = fmt.Sprintf("the name of a script ends with %s in lower case", golden.ScriptExt)
 	default:
 		return nil

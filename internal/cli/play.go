@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"dlock/internal/source/display"
 	"dlock/internal/web/serve"
 )
 
@@ -53,7 +54,7 @@ With a file, the page follows what you save in your own editor. The page never w
 				l, err = config.Listen(cmd.Context(), "tcp", "127.0.0.1:0")
 			}
 			if err != nil {
-				return fmt.Errorf("port %d cannot be used: %w", port, cause(err))
+				return fmt.Errorf("port %d cannot be used: %w", port, display.Cause(err))
 			}
 			a.printf("The playground is at http://%s/ until you press Ctrl+C.\n", l.Addr())
 			a.flush()

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"sync"
 	"time"
+
+	"dlock/internal/source/display"
 )
 
 const (
@@ -60,5 +62,5 @@ func (a *app) notice(text string) {
 	if isTerminal(a.errFile) {
 		erase = "\r\x1b[K"
 	}
-	fmt.Fprintf(a.err, "%sdlock: %s\n", erase, printable(text))
+	fmt.Fprintf(a.err, "%sdlock: %s\n", erase, display.Text(text))
 }

@@ -17,6 +17,7 @@ import (
 	"dlock/internal/report"
 	"dlock/internal/report/show"
 	"dlock/internal/report/words"
+	"dlock/internal/source/display"
 	"dlock/internal/study"
 	"dlock/internal/web"
 )
@@ -51,7 +52,7 @@ searched for that, as by dlock explore.`,
 				return err
 			}
 			if ext := strings.ToLower(filepath.Ext(out)); ext != "" && ext != ".html" && ext != ".htm" {
-				return fmt.Errorf("-o %s: the page is an HTML file; name it %s.html", shown(out), shown(bare(out)))
+				return fmt.Errorf("-o %s: the page is an HTML file; name it %s.html", display.Path(out), display.Path(bare(out)))
 			}
 			if out != stdinName {
 				read := make([]string, len(found))
@@ -96,7 +97,7 @@ func (a *app) report(ctx context.Context, found []input, over []compile.Override
 		steps := show.Of(file, s.text)
 		for _, q := range steps.Unasked() {
 			fmt.Fprintf(a.err, "%s:%d:%d: the page does not ask this: no step of %s with a choice of answers begins at that tick; `dlock run` shows the steps\n",
-				shown(s.name), q.Span.Start.Line, q.Span.Start.Col, q.Client)
+				display.Path(s.name), q.Span.Start.Line, q.Span.Start.Col, q.Client)
 		}
 		all = append(all, web.File{Show: steps, Transcript: text.String()})
 	}

@@ -105,7 +105,7 @@ func (a *app) globalFlags(root *cobra.Command) {
 
 // impliedRun gives `dlock x.dlk` the command that it leaves out.
 func impliedRun(root *cobra.Command, args []string) []string {
-	if at := firstWord(root, args); at < len(args) && isScript(args[at]) {
+	if at := firstWord(root, args); at < len(args) && golden.IsScript(args[at]) {
 		return slices.Insert(slices.Clone(args), 0, "run")
 	}
 	return args
@@ -124,12 +124,6 @@ func firstWord(root *cobra.Command, args []string) int {
 		}
 	}
 	return len(args)
-}
-
-// isScript tells by its name whether a file is a script. Some systems spell the end of a name in capitals.
-func isScript(name string) bool {
-	at := len(name) - len(golden.ScriptExt)
-	return at > 0 && strings.EqualFold(name[at:], golden.ScriptExt)
 }
 
 // knownCommand is reached with an argument only where it names no command.

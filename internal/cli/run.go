@@ -5,14 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"dlock/dsl/compile"
 	"dlock/internal/report/family"
+	"dlock/internal/source/display"
 	"dlock/internal/study"
+	"dlock/internal/study/override"
 )
 
 func (a *app) runCommand() *cobra.Command {
@@ -167,7 +168,7 @@ func (a *app) study(ctx context.Context, s *source, over []compile.Override, onl
 
 // studyWith is study for a command that wants more than the runs.
 func (a *app) studyWith(ctx context.Context, s *source, over []compile.Override, o study.Options) (*study.File, error) {
-	if err := settable(s, over, o.Runs); err != nil {
+	if err := override.Check(s.script, s.text, over, o.Runs); err != nil {
 		return nil, err
 	}
 	st, ds := study.New(s.script, over)
@@ -190,11 +191,11 @@ func (a *app) judge(name string, file *study.File, strict bool) {
 	for _, it := range file.Items {
 		switch r, s := it.Run, it.Sweep; {
 		case r != nil && r.Inconclusive():
-			a.fail(failf(inconclusive, "%s: a limit was reached at tick %d; what comes after is not known", where(name, r.Name), r.Record.Last))
+			a.fail(failf(inconclusive, "%s: a limit was reached at tick %d; what comes after is not known", display.Block(name, r.Name), r.Record.Last))
 		case r != nil && (r.Failed() || strict && !r.Audit.Clean()):
 			a.end(refuted)
 		case s != nil && s.Inconclusive():
-			a.fail(failf(inconclusive, "%s: a limit was reached in %d of %d cells; what comes after is not known", where(name, s.Name), s.Limited, s.Cells))
+			a.fail(failf(inconclusive, "%s: a limit was reached in %d of %d cells; what comes after is not known", display.Block(name, s.Name), s.Limited, s.Cells))
 		case s != nil && (s.Failed() || strict && s.Clean < s.Cells):
 			a.end(refuted)
 		case it.Explore != nil:
@@ -203,17 +204,10 @@ func (a *app) judge(name string, file *study.File, strict bool) {
 				a.end(refuted)
 			}
 			if e.Inconclusive() {
-				a.fail(failf(inconclusive, "%s: %s", where(name, e.Name), family.NotAll(e)))
+				a.fail(failf(inconclusive, "%s: %s", display.Block(name, e.Name), family.NotAll(e)))
 			}
 		}
 	}
-}
-
-func where(file, run string) string {
-	if run == "" {
-		return shown(file)
-	}
-	return shown(file) + ", " + strconv.Quote(run)
 }
 
 // singleRuns runs a script for a command about single runs: all of them, or the one of a name. There is no file if it has errors, which

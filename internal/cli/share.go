@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"dlock/internal/share/link"
+	"dlock/internal/source/display"
 )
 
 func (a *app) shareCommand() *cobra.Command {
@@ -58,7 +59,7 @@ func checkSite(site string) error {
 	case site == "":
 		return errors.New("it needs an address")
 	case strings.Contains(site, "#"):
-		return fmt.Errorf("%s has a # already; leave out what begins there", shown(site))
+		return fmt.Errorf("%s has a # already; leave out what begins there", display.Path(site))
 	case strings.ContainsFunc(site, func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsPrint(r) }):
 		return fmt.Errorf("%q is no address: it has a blank or a character that nobody sees", site)
 	}

@@ -14,6 +14,7 @@ import (
 	"dlock/internal/analysis/shrink"
 	"dlock/internal/disk"
 	"dlock/internal/report/words"
+	"dlock/internal/source/display"
 )
 
 func (a *app) shrinkCommand() *cobra.Command {
@@ -108,7 +109,7 @@ func (a *app) shrink(ctx context.Context, s *source, o shrink.Options, out strin
 	case errors.As(err, &unbroken):
 		return failf(refuted, "%s", notBroken(s.name, o.Keep, unbroken))
 	case errors.As(err, &limit):
-		return failf(inconclusive, "%s: the run reached a limit, so it is not known what it breaks", where(s.name, limit.Run))
+		return failf(inconclusive, "%s: the run reached a limit, so it is not known what it breaks", display.Block(s.name, limit.Run))
 	case errors.As(err, &bad):
 		a.diagnose(s, bad.Diagnostics)
 		return nil
@@ -124,12 +125,12 @@ func (a *app) shrink(ctx context.Context, s *source, o shrink.Options, out strin
 		a.printf("%s", r.Text)
 	}
 	a.flush()
-	fmt.Fprintf(a.err, "%s: %d of %d statements kept, %d candidates tried\n%s\n", where(s.name, r.Run), r.After, r.Before, r.Tried, kept(r.Rule, o.Bare))
+	fmt.Fprintf(a.err, "%s: %d of %d statements kept, %d candidates tried\n%s\n", display.Block(s.name, r.Run), r.After, r.Before, r.Tried, kept(r.Rule, o.Bare))
 	switch {
 	case ctx.Err() != nil:
-		return failf(inconclusive, "%s: interrupted; this breaks %s, but a smaller schedule may exist", where(s.name, r.Run), lawNames(o.Keep))
+		return failf(inconclusive, "%s: interrupted; this breaks %s, but a smaller schedule may exist", display.Block(s.name, r.Run), lawNames(o.Keep))
 	case r.Short:
-		return failf(inconclusive, "%s: a limit was reached; this breaks %s, but a smaller schedule may exist", where(s.name, r.Run), lawNames(o.Keep))
+		return failf(inconclusive, "%s: a limit was reached; this breaks %s, but a smaller schedule may exist", display.Block(s.name, r.Run), lawNames(o.Keep))
 	}
 	return nil
 }
@@ -152,13 +153,13 @@ func kept(r shrink.Rule, bare bool) string {
 // notBroken says that there is nothing to shrink.
 func notBroken(name string, keep []audit.Law, e *shrink.UnbrokenError) string {
 	if len(e.Runs) == 1 {
-		return fmt.Sprintf("%s does not break %s, so there is nothing to shrink", where(name, e.Runs[0]), lawNames(e.Missed))
+		return fmt.Sprintf("%s does not break %s, so there is nothing to shrink", display.Block(name, e.Runs[0]), lawNames(e.Missed))
 	}
 	both := ""
 	if len(keep) > 1 {
 		both = " all of"
 	}
-	return fmt.Sprintf("%s: none of its %d runs breaks%s %s, so there is nothing to shrink", shown(name), len(e.Runs), both, lawNames(keep))
+	return fmt.Sprintf("%s: none of its %d runs breaks%s %s, so there is nothing to shrink", display.Path(name), len(e.Runs), both, lawNames(keep))
 }
 
 func lawNames(laws []audit.Law) string {

@@ -11,6 +11,7 @@ import (
 	"dlock/dsl/compile"
 	"dlock/internal/report/family"
 	"dlock/internal/study"
+	"dlock/internal/study/override"
 )
 
 // maxListed is how many cells are listed one by one: about what a spreadsheet takes, and a few hundred MiB of memory.
@@ -133,7 +134,7 @@ func (a *app) sweep(ctx context.Context, s *source, axes []compile.AxisSpec, run
 		for i := range axes {
 			names[i].Name = axes[i].Name
 		}
-		if err := knownNames(s.script, names); err != nil {
+		if err := override.CheckNames(s.script, names); err != nil {
 			return nil, err
 		}
 		if run != "" {

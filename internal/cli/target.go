@@ -8,7 +8,6 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 
@@ -16,6 +15,7 @@ import (
 
 	"dlock/internal/disk"
 	"dlock/internal/report/picture"
+	"dlock/internal/source/display"
 	"dlock/internal/web"
 )
 
@@ -34,25 +34,25 @@ func checkTargets(targets []target, read []string, force bool) error {
 			continue
 		}
 		for _, name := range read {
-			if sameFile(t.path, name) {
-				return fmt.Errorf("%s %s would write over what is read; name another file", t.flag, shown(t.path))
+			if disk.SameFile(t.path, name) {
+				return fmt.Errorf("%s %s would write over what is read; name another file", t.flag, display.Path(t.path))
 			}
 		}
 		for _, b := range before {
-			if sameFile(t.path, b.path) {
-				return fmt.Errorf("%s and %s name the same file, %s", b.flag, t.flag, shown(t.path))
+			if disk.SameFile(t.path, b.path) {
+				return fmt.Errorf("%s and %s name the same file, %s", b.flag, t.flag, display.Path(t.path))
 			}
 		}
 		before = append(before, t)
-		if err := writable(t.path); err != nil {
-			return fmt.Errorf("%s cannot write %s: %w", t.flag, shown(t.path), err)
+		if err := disk.Writable(t.path); err != nil {
+			return fmt.Errorf("%s cannot write %s: %w", t.flag, display.Path(t.path), err)
 		}
 		own, err := ownWork(t.path)
 		if err != nil {
-			return fmt.Errorf("%s cannot read %s: %w", t.flag, shown(t.path), cause(err))
+			return fmt.Errorf("%s cannot read %s: %w", t.flag, display.Path(t.path), display.Cause(err))
 		}
 		if !own && !force {
-			return fmt.Errorf("%s would write over %s, which dlock did not write; name another file, or add --force", t.flag, shown(t.path))
+			return fmt.Errorf("%s would write over %s, which dlock did not write; name another file, or add --force", t.flag, display.Path(t.path))
 		}
 	}
 	return nil
@@ -86,82 +86,8 @@ func addForce(cmd *cobra.Command, force *bool) {
 // wrote names a file that a command has written.
 func (a *app) wrote(path string) {
 	a.flush()
-	fmt.Fprintf(a.err, "wrote %s\n", shown(path))
+	fmt.Fprintf(a.err, "wrote %s\n", display.Path(path))
 }
-
-// sameFile tells whether two names are those of one file.
-func sameFile(a, b string) bool {
-	if filepath.Clean(a) == filepath.Clean(b) {
-		return true
-	}
-	x, err1 := os.Stat(a)
-	y, err2 := os.Stat(b)
-	return err1 == nil && err2 == nil && os.SameFile(x, y)
-}
-
-// writable tells why a file cannot be written, without the name of the file.
-func writable(path string) error {
-	if path == "-" {
-		return errors.New("a file name is needed here, and ./- names a file called -")
-	}
-	if target, err := filepath.EvalSymlinks(path); err == nil {
-		path = target
-	}
-	switch info, err := os.Stat(path); {
-	case err == nil && !info.Mode().IsRegular():
-		return errors.New("it is not a file")
-	case err != nil && !errors.Is(err, fs.ErrNotExist):
-		return cause(err)
-	}
-	dir := filepath.Dir(path)
-	switch info, err := os.Stat(dir); {
-	case errors.Is(err, fs.ErrNotExist):
-		return fmt.Errorf("there is no folder %s", shown(dir))
-	case err != nil:
-		return cause(err)
-	case !info.IsDir():
-		return fmt.Errorf("%s is not a folder", shown(dir))
-	}
-	if err := disk.Probe(dir); err != nil {
-		return cause(err)
-	}
-	return nil
-}
-
-// creatable tells why a file cannot be written whose folders are made if they are missing, without the name of the file.
-func creatable(path string) error {
-	if path == "-" {
-		return writable(path)
-	}
-	for {
-		dir := filepath.Dir(path)
-		info, err := os.Stat(dir)
-		switch {
-		case err == nil && !info.IsDir():
-			return fmt.Errorf("%s is not a folder", shown(dir))
-		case err == nil || dir == path:
-			return writable(path)
-		}
-		path = dir // what would be made in the folder above
-	}
-}
-
-// cause takes the name of a file off an error of the operating system. A missing file has the same words on every system.
-func cause(err error) error {
-	var p *fs.PathError
-	switch {
-	case !errors.As(err, &p):
-		return err
-	case errors.Is(err, fs.ErrNotExist):
-		return missingError{}
-	}
-	return p.Err
-}
-
-type missingError struct{}
-
-func (missingError) Error() string { return "no such file or directory" }
-func (missingError) Unwrap() error { return fs.ErrNotExist }
 
 // write replaces and removes files, all or none.
 func (a *app) write(set []disk.File, remove []string) error {
@@ -182,7 +108,7 @@ func (a *app) leftBehind(names []string) {
 		a.left = append(a.left, name)
 		a.mu.Unlock()
 		if !known {
-			fmt.Fprintf(a.err, "dlock: a dlock that was killed left %s behind; it may hold the only copy of a file: look at it, then remove it\n", shown(name))
+			fmt.Fprintf(a.err, "dlock: a dlock that was killed left %s behind; it may hold the only copy of a file: look at it, then remove it\n", display.Path(name))
 		}
 	}
 }

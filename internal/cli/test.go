@@ -13,9 +13,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"dlock/dsl"
+	"dlock/internal/disk"
 	"dlock/internal/report"
 	"dlock/internal/scripttest"
 	"dlock/internal/scripttest/golden"
+	"dlock/internal/source/display"
 )
 
 // testFlags are those of dlock test.
@@ -171,7 +173,7 @@ func (a *app) test(ctx context.Context, args []string, f testFlags, all *tests) 
 		if filter != nil && len(found) > 0 {
 			return failf(refuted, "nothing to test: no script or run matches %q", f.run)
 		}
-		return failf(refuted, "nothing to test: there is no %s file below %s", golden.ScriptExt, shown(strings.Join(args, " ")))
+		return failf(refuted, "nothing to test: there is no %s file below %s", golden.ScriptExt, display.Path(strings.Join(args, " ")))
 	}
 	if len(found) == 0 && len(orphans) == 0 {
 		return nil // what cannot be read has been told
@@ -181,7 +183,7 @@ func (a *app) test(ctx context.Context, args []string, f testFlags, all *tests) 
 	}
 	for _, o := range orphans {
 		a.end(refuted)
-		a.printf("FAIL  %s: its script is gone; `dlock test --prune` removes it\n", shown(o))
+		a.printf("FAIL  %s: its script is gone; `dlock test --prune` removes it\n", display.Path(o))
 	}
 	a.printNotes(tested)
 	a.summary(tested, len(orphans))
@@ -194,12 +196,12 @@ func goldensOf(found []input, layout golden.Layout) (map[string]string, error) {
 	for _, in := range found {
 		g := layout.Path(in.name, in.root)
 		if other, twice := goldens[g]; twice {
-			return nil, fmt.Errorf("%s and %s have the same golden, %s", shown(other), shown(in.name), shown(g))
+			return nil, fmt.Errorf("%s and %s have the same golden, %s", display.Path(other), display.Path(in.name), display.Path(g))
 		}
 		goldens[g] = in.name
-		if owners := layout.Owners(g); len(owners) > 0 && !sameFile(owners[0], in.name) {
+		if owners := layout.Owners(g); len(owners) > 0 && !disk.SameFile(owners[0], in.name) {
 			return nil, fmt.Errorf("%s has no golden of its own, since %s is that of %s; rename it, or name a folder for goldens with --golden",
-				shown(in.name), shown(g), shown(owners[0]))
+				display.Path(in.name), display.Path(g), display.Path(owners[0]))
 		}
 	}
 	return goldens, nil
@@ -286,7 +288,7 @@ func (a *app) withoutLoneTraces(orphans []string) (goldens []string) {
 		if filepath.Ext(o) == golden.Ext {
 			goldens = append(goldens, o)
 		} else {
-			a.printf("note  %s: its script is gone; `dlock test --prune` removes it\n", shown(o))
+			a.printf("note  %s: its script is gone; `dlock test --prune` removes it\n", display.Path(o))
 		}
 	}
 	return goldens
@@ -328,14 +330,6 @@ func (a *app) testAll(ctx context.Context, found []input, layout golden.Layout, 
 		}
 	}
 	return results, false
-}
-
-func indent(text string) string {
-	var b strings.Builder
-	for l := range strings.Lines(text) {
-		b.WriteString("      " + l)
-	}
-	return b.String()
 }
 
 // told is what was tested, for programs.

@@ -11,6 +11,7 @@ import (
 	"dlock/internal/report/page"
 	"dlock/internal/scripttest"
 	"dlock/internal/scripttest/golden"
+	"dlock/internal/source/display"
 )
 
 // verdict is what came of one script under test.
@@ -72,13 +73,13 @@ func (a *app) printFailures(results []*verdict) {
 	failed := slices.DeleteFunc(slices.Clone(results), func(v *verdict) bool { return v.Outcome == scripttest.Holds })
 	if len(failed) > manyFailures {
 		for _, v := range failed {
-			a.printf("FAIL  %s: %s\n", shown(v.in.name), page.Shorten(v.Summary, 2*scripttest.PageWidth))
+			a.printf("FAIL  %s: %s\n", display.Path(v.in.name), page.Shorten(v.Summary, 2*scripttest.PageWidth))
 		}
 		a.printf("\nThe first %d of %d in detail; `dlock test FILE` explains any other.\n\n", detailedFailures, len(failed))
 		failed = failed[:detailedFailures]
 	}
 	for _, v := range failed {
-		a.printf("FAIL  %s\n%s", shown(v.in.name), indent(v.Says))
+		a.printf("FAIL  %s\n%s", display.Path(v.in.name), display.Indent(v.Says))
 	}
 	a.flush()
 }
@@ -96,7 +97,7 @@ func (a *app) printNotes(results []*verdict) {
 		}
 	}
 	if len(crlf) == 1 {
-		a.printf("note  %s: the line ends of %s are CRLF, which counts as equal\n", shown(crlf[0].in.name), shown(crlf[0].golden))
+		a.printf("note  %s: the line ends of %s are CRLF, which counts as equal\n", display.Path(crlf[0].in.name), display.Path(crlf[0].golden))
 	} else if len(crlf) > 1 {
 		a.printf("note  the line ends of %d goldens are CRLF, which counts as equal\n", len(crlf))
 	}

@@ -10,6 +10,7 @@ import (
 	"dlock/internal/disk"
 	"dlock/internal/scripttest"
 	"dlock/internal/scripttest/golden"
+	"dlock/internal/source/display"
 )
 
 // recordable finds before anything runs a golden that --update could not write. Scripts that the filter leaves out do not
@@ -28,8 +29,8 @@ func (a *app) recordable(found []input, layout golden.Layout, filter *regexp.Reg
 		}
 		g := layout.Path(in.name, in.root)
 		for _, path := range []string{g, golden.TracePath(g)} {
-			if err := creatable(path); err != nil {
-				return fmt.Errorf("nothing was run: --update cannot write %s: %w", shown(path), err)
+			if err := disk.Creatable(path); err != nil {
+				return fmt.Errorf("nothing was run: --update cannot write %s: %w", display.Path(path), err)
 			}
 		}
 	}
@@ -77,7 +78,7 @@ func (a *app) update(tested []*verdict, orphans []string, f testFlags) error {
 	if !f.prune {
 		for _, o := range orphans {
 			a.end(refuted)
-			a.printf("FAIL  %s: its script is gone; --prune removes it\n", shown(o))
+			a.printf("FAIL  %s: its script is gone; --prune removes it\n", display.Path(o))
 		}
 		orphans = nil
 	}
@@ -95,18 +96,18 @@ func (a *app) update(tested []*verdict, orphans []string, f testFlags) error {
 		case v.Golden.State == "missing":
 			written++
 			v.Golden.State = "new"
-			a.printf("new      %s\n", shown(v.golden))
+			a.printf("new      %s\n", display.Path(v.golden))
 		default:
 			written++
 			v.Golden.State, v.Golden.Outdated = "updated", false
-			a.printf("updated  %s\n", shown(v.golden))
+			a.printf("updated  %s\n", display.Path(v.golden))
 			for _, flip := range v.Flips {
 				a.printf("         flips: %s\n", flip)
 			}
 		}
 	}
 	for _, o := range removed {
-		a.printf("removed  %s\n", shown(o))
+		a.printf("removed  %s\n", display.Path(o))
 	}
 	a.printf("%s written, %d removed, %d unchanged\n", count(written, "golden"), len(orphans), len(tested)-written-len(blocking))
 	return nil

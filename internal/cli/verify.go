@@ -6,19 +6,15 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"dlock/dsl/compile"
-	"dlock/internal/report"
-	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/scripttest"
-	"dlock/internal/scripttest/golden/legacy"
+	"dlock/internal/share"
 	"dlock/internal/share/enclosure"
 	"dlock/internal/study"
-	"dlock/internal/trace"
 )
 
 // verifyLimit bounds the work that somebody else's transcript can cause: about two million small cells.
@@ -76,66 +72,15 @@ func (a *app) verify(ctx context.Context, arg string, limit int64) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
-	var b strings.Builder
-	if err := report.Transcript(&b, file, words.Options{Terminal: page.Terminal{Width: e.Width}, Quiet: e.Quiet, Full: e.Full}); err != nil {
-		return err
+	text, agrees, err := share.Verify(name, saved, e, file)
+	if err != nil {
+		return ended{inconclusive, err}
 	}
-	now := enclosure.Lines(b.String())
-	if slices.Equal(saved, now) {
-		a.printf("ok    %s is what its schedule prints\n", name)
-		return nil
-	}
-	if more := len(saved) - len(now); more > 0 && slices.Equal(saved[more:], now) {
+	if !agrees {
 		a.end(refuted)
-		a.printf("FAIL  %s has %s above the transcript, such as a command or a warning; the rest is what its schedule prints\n", name, count(more, "line"))
-		return nil
 	}
-	at := 0
-	for at < min(len(saved), len(now)) && saved[at] == now[at] {
-		at++
-	}
-	lines := fmt.Sprintf("first in line %d\n      saved  %s\n      now    %s", at+1, lineOf(saved, at), lineOf(now, at))
-	if e.Wording < scripttest.Wording {
-		return a.verifyOlder(name, strings.Join(saved, "\n")+"\n", e, file, lines)
-	}
-	a.end(refuted)
-	a.printf("FAIL  %s differs from what its schedule prints, %s\n", name, lines)
-	a.printf("      Somebody changed it, or another version of dlock printed it.\n")
+	a.printf("%s", text)
 	return nil
-}
-
-// verifyOlder compares the results in a transcript whose wording may be outdated. lines shows the first difference of the texts.
-func (a *app) verifyOlder(name, saved string, e *enclosure.Enclosure, file *study.File, lines string) error {
-	var d *trace.Difference
-	what, checked := "settings, events, final values and law counts", true
-	if e.Quiet || e.Width < legacy.MinWidth {
-		if what = "final values"; e.Quiet {
-			what += " and sweep counts"
-		}
-		d, checked = legacy.CompareVerdicts(saved, e.Quiet, file, trace.Of(file))
-	} else {
-		d, _ = legacy.Compare(saved, file, trace.Of(file))
-	}
-	switch {
-	case d != nil:
-		a.end(refuted)
-		reason := strings.NewReplacer("the golden has no trace, and ", "", "the golden", "the transcript").Replace(d.What)
-		a.printf("FAIL  %s differs from what its schedule prints, %s\n      In its results: %s\n", name, lines, page.Safe(reason))
-		a.printf("      Somebody changed it, or dlock has corrected this result since (docs/upgrading.md).\n")
-	case !checked:
-		return failf(inconclusive, "%s is in an older format and states no result that can be compared; its text differs %s", name, lines)
-	default:
-		a.printf("ok    %s is in an older format; its %s agree with its schedule\n", name, what)
-		a.printf("      Its other text, with verdicts and claims, was not checked. It differs %s\n", lines)
-	}
-	return nil
-}
-
-func lineOf(lines []string, at int) string {
-	if at == len(lines) {
-		return "(the end)"
-	}
-	return cmp.Or(page.Shorten(page.Safe(lines[at]), maxWidth), "(an empty line)")
 }
 
 // enclosed gives what dlock run --source prints below a transcript.

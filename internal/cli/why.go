@@ -15,6 +15,7 @@ import (
 	"dlock/internal/analysis/why"
 	whypage "dlock/internal/analysis/why/report"
 	"dlock/internal/sim/rerun"
+	"dlock/internal/source/display"
 	"dlock/internal/study"
 )
 
@@ -112,7 +113,7 @@ func (a *app) explain(ctx context.Context, file *study.File, laws []audit.Law, a
 		}
 		if it.Run.Inconclusive() {
 			a.fail(failf(inconclusive, "%s: a limit was reached at tick %d; what comes after is not known",
-				where(file.Script.File, it.Run.Name), it.Run.Record.Last))
+				display.Block(file.Script.File, it.Run.Name), it.Run.Record.Last))
 		}
 		if it.Run.Failed() {
 			a.end(refuted)
@@ -129,7 +130,7 @@ func (a *app) explain(ctx context.Context, file *study.File, laws []audit.Law, a
 			a.fail(err)
 			return runs, nil
 		case e.Short:
-			a.fail(failf(inconclusive, "%s: %s; not every change was tried", where(file.Script.File, it.Run.Name), stopReason(ctx)))
+			a.fail(failf(inconclusive, "%s: %s; not every change was tried", display.Block(file.Script.File, it.Run.Name), stopReason(ctx)))
 		}
 		runs = append(runs, e)
 	}

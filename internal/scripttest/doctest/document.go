@@ -1,4 +1,4 @@
-// Package doctest reads the examples of a Markdown document: files, and sessions with what their commands print. It runs nothing.
+// Package doctest reads and runs the examples of a Markdown document: files, and sessions with what their commands print.
 package doctest
 
 import (

@@ -1,4 +1,5 @@
-package family
+// Package report renders a matrix as text or Markdown.
+package report
 
 import (
 	"cmp"
@@ -7,49 +8,20 @@ import (
 	"strings"
 
 	"dlock/audit"
+	"dlock/internal/analysis/matrix"
 	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 )
 
-// Grid is a table of scenarios by configurations.
-type Grid struct {
-	Columns []string // the configurations
-	Rows    []GridRow
-	// Causes makes another table: where the fault of each scenario lies in its first cell, and which of the other
-	// configurations undo the harm; sorted by the fault.
-	Causes bool
-	// Without lists the scenarios that have no run to show.
-	Without []string
-}
-
-// GridRow is one scenario, or those runs of it that come out alike, under every configuration of its Grid.
-type GridRow struct {
-	Name  string
-	Title string
-	Runs  []string // none: the scenario is one run
-	Cells []GridCell
-}
-
-// GridCell is one scenario under one configuration.
-type GridCell struct {
-	Final  string
-	Counts [audit.NumLaws]int64
-	// Deeds is set for a run that has effects and writes no value: they are counted in its place.
-	Deeds   bool
-	Effects int64
-	Fault   audit.Fault
-	Note    string // why there is no result; "" if there is one
-}
-
-// Matrix writes a grid: in each cell the final value and the laws that are broken, by name if there is room, else by sign. It
+// Print writes a grid: in each cell the final value and the laws that are broken, by name if there is room, else by sign. It
 // returns the first error of w.
-func Matrix(w io.Writer, g *Grid, o words.Options) error {
+func Print(w io.Writer, g *matrix.Grid, o words.Options) error {
 	if g.Causes {
 		return causesPage(g).Print(w, o.Terminal)
 	}
 	names := 0
 	for _, r := range g.Rows {
-		names = max(names, page.Width(page.Safe(r.Name)), page.Width(r.runs())+page.Gap)
+		names = max(names, page.Width(page.Safe(r.Name)), page.Width(runs(&r))+page.Gap)
 	}
 	names = max(min(names, maxGridName), len(keptSafe))
 	columns, need := max(1, len(g.Columns)), signColumns
@@ -87,7 +59,7 @@ const (
 )
 
 // runs names the runs of a row.
-func (r *GridRow) runs() string {
+func runs(r *matrix.Row) string {
 	names := make([]string, len(r.Runs))
 	for i, n := range r.Runs {
 		names[i] = words.QuotedName(n)
@@ -96,7 +68,7 @@ func (r *GridRow) runs() string {
 }
 
 // without says which scenarios have no row.
-func (g *Grid) without(p *page.Page) {
+func without(g *matrix.Grid, p *page.Page) {
 	n := len(g.Without)
 	if n == 0 {
 		return
@@ -108,8 +80,8 @@ func (g *Grid) without(p *page.Page) {
 	p.Prose(page.Dim.Say(words.Count(n, "scenario") + " without a run " + words.Are(n) + " left out; `dlock sweep` or `dlock explore` shows " + words.List(names, "and") + "."))
 }
 
-// MatrixMarkdown writes a grid as a Markdown table. It returns the first error of w.
-func MatrixMarkdown(w io.Writer, g *Grid, _ words.Options) error {
+// Markdown writes a grid as a Markdown table. It returns the first error of w.
+func Markdown(w io.Writer, g *matrix.Grid, _ words.Options) error {
 	if g.Causes {
 		return causesPage(g).Markdown(w)
 	}
@@ -117,7 +89,7 @@ func MatrixMarkdown(w io.Writer, g *Grid, _ words.Options) error {
 }
 
 // cause says where the fault of a cell lies, in a word or two.
-func cause(r *GridRow) string {
+func cause(r *matrix.Row) string {
 	if len(r.Cells) == 0 || r.Cells[0].Note != "" {
 		return words.Blank
 	}
@@ -148,17 +120,17 @@ func cause(r *GridRow) string {
 
 // undoneBy lists the configurations in which the harm of a row's first cell is gone: to the data, if there is any; else to
 // the lock's rule that only its holder writes; else to those who wait.
-func (g *Grid) undoneBy(r *GridRow) page.Cell {
+func undoneBy(g *matrix.Grid, r *matrix.Row) page.Cell {
 	if len(r.Cells) == 0 || r.Cells[0].Note != "" {
 		return page.Cell{page.Dim.Say(words.Blank)}
 	}
 	for _, harm := range [][]audit.Law{{audit.StaleWrite, audit.LostUpdate, audit.DoneTwice}, {audit.UnlockedWrite}, {audit.RefusedHolder}, {audit.Starvation, audit.Deadlock, audit.Orphan}, {audit.Unfair}} {
-		if !r.Cells[0].breaks(harm) {
+		if !breaks(&r.Cells[0], harm) {
 			continue
 		}
 		var by []string
 		for i := 1; i < min(len(r.Cells), len(g.Columns)); i++ {
-			if c := &r.Cells[i]; c.Note == "" && !c.breaks(harm) {
+			if c := &r.Cells[i]; c.Note == "" && !breaks(c, harm) {
 				by = append(by, strings.ReplaceAll(words.Name(g.Columns[i]), ",", " with "))
 			}
 		}
@@ -170,18 +142,18 @@ func (g *Grid) undoneBy(r *GridRow) page.Cell {
 	return page.Cell{page.Dim.Say(words.Blank)}
 }
 
-func (c *GridCell) breaks(laws []audit.Law) bool {
+func breaks(c *matrix.Cell, laws []audit.Law) bool {
 	return slices.ContainsFunc(laws, func(l audit.Law) bool { return c.Counts[l] > 0 })
 }
 
 // causesPage is the table of causes.
-func causesPage(g *Grid) *page.Page {
+func causesPage(g *matrix.Grid) *page.Page {
 	p := &page.Page{}
 	first := asked(g)
 	b := p.Table("scenario", "what it is", "the fault is", first, "harm prevented by")
 	b.First, b.Paths = page.Widest, true
 	rows := slices.Clone(g.Rows)
-	slices.SortStableFunc(rows, func(a, b GridRow) int { return cmp.Compare(cause(&a), cause(&b)) })
+	slices.SortStableFunc(rows, func(a, b matrix.Row) int { return cmp.Compare(cause(&a), cause(&b)) })
 	var used [audit.NumLaws]bool
 	for i := range rows {
 		r := &rows[i]
@@ -189,14 +161,14 @@ func causesPage(g *Grid) *page.Page {
 		if len(r.Cells) > 0 {
 			shows = gridCell(&r.Cells[0], true, &used)
 		}
-		b.Cells(page.Cell{page.Say(r.Name)}, page.Cell{page.Say(words.Name(r.Title))}, page.Cell{page.Say(cause(r))}, shows, g.undoneBy(r))
+		b.Cells(page.Cell{page.Say(r.Name)}, page.Cell{page.Say(words.Name(r.Title))}, page.Cell{page.Say(cause(r))}, shows, undoneBy(g, r))
 	}
-	g.without(p)
+	without(g, p)
 	return p
 }
 
 // asked names the first configuration.
-func asked(g *Grid) string {
+func asked(g *matrix.Grid) string {
 	if len(g.Columns) == 0 {
 		return ""
 	}
@@ -205,7 +177,7 @@ func asked(g *Grid) string {
 
 // gridPage shows a grid as a table. With room for names, a scenario with named runs has a line of its own and its runs
 // stand below it; without, as in Markdown, every row has both.
-func gridPage(g *Grid, spelled bool, names, most int) *page.Page {
+func gridPage(g *matrix.Grid, spelled bool, names, most int) *page.Page {
 	p := &page.Page{}
 	head := []string{"scenario"}
 	for _, c := range g.Columns {
@@ -220,12 +192,12 @@ func gridPage(g *Grid, spelled bool, names, most int) *page.Page {
 		switch {
 		case len(r.Runs) == 0:
 		case names == 0:
-			label += ": " + r.runs()
+			label += ": " + runs(r)
 		default:
 			if n == 0 || g.Rows[n-1].Name != r.Name {
 				b.Row(page.Say(label))
 			}
-			label = page.Indent + r.runs()
+			label = page.Indent + runs(r)
 		}
 		row := []page.Cell{{page.Say(label)}}
 		for i := range g.Columns {
@@ -237,7 +209,7 @@ func gridPage(g *Grid, spelled bool, names, most int) *page.Page {
 		}
 		b.Cells(row...)
 	}
-	others := g.survivors(b)
+	others := survivors(g, b)
 	if spelled {
 		if n := len(others); n > 0 {
 			kind := words.List(others, "and") + " is a law of another kind."
@@ -246,11 +218,13 @@ func gridPage(g *Grid, spelled bool, names, most int) *page.Page {
 			}
 			p.Prose(page.Dim.Say("A run is safe if it breaks no law of safety; " + kind))
 		}
-		g.without(p)
+		without(g, p)
 		return p
 	}
 	final := "the final value"
-	if slices.ContainsFunc(g.Rows, func(r GridRow) bool { return slices.ContainsFunc(r.Cells, func(c GridCell) bool { return c.Deeds }) }) {
+	if slices.ContainsFunc(g.Rows, func(r matrix.Row) bool {
+		return slices.ContainsFunc(r.Cells, func(c matrix.Cell) bool { return c.Deeds })
+	}) {
 		final += ", or how many effects were carried out,"
 	}
 	p.Section(page.Bold.Say("Signs"), page.Say("  "+final+" and the broken laws; a safe run breaks none with a capital letter"))
@@ -260,7 +234,7 @@ func gridPage(g *Grid, spelled bool, names, most int) *page.Page {
 			signs.Row(page.Say(l.Sign()), page.Say(l.String()), page.Say(words.Meaning(l)))
 		}
 	}
-	g.without(p)
+	without(g, p)
 	return p
 }
 
@@ -269,7 +243,7 @@ const keptSafe = "safe runs"
 
 // survivors adds the row that compares the configurations: in how many runs each of them keeps every law of safety. It gives the
 // names of the laws that these runs do break.
-func (g *Grid) survivors(b *page.Table) (others []string) {
+func survivors(g *matrix.Grid, b *page.Table) (others []string) {
 	row := []page.Cell{{page.Bold.Say(keptSafe)}}
 	most := 0
 	var broken [audit.NumLaws]bool
@@ -282,7 +256,7 @@ func (g *Grid) survivors(b *page.Table) (others []string) {
 			}
 			runs := max(1, len(r.Runs))
 			all += runs
-			if !r.Cells[i].breaksSafety() {
+			if !breaksSafety(&r.Cells[i]) {
 				kept += runs
 				for l, n := range r.Cells[i].Counts {
 					broken[l] = broken[l] || n > 0
@@ -304,11 +278,11 @@ func (g *Grid) survivors(b *page.Table) (others []string) {
 	return others
 }
 
-func (c *GridCell) breaksSafety() bool {
+func breaksSafety(c *matrix.Cell) bool {
 	return slices.ContainsFunc(words.Laws(), func(l audit.Law) bool { return l.Kind() == audit.Safety && c.Counts[l] > 0 })
 }
 
-func gridCell(c *GridCell, spelled bool, used *[audit.NumLaws]bool) page.Cell {
+func gridCell(c *matrix.Cell, spelled bool, used *[audit.NumLaws]bool) page.Cell {
 	if c.Note != "" {
 		return page.Cell{page.Dim.Say(c.Note)}
 	}
@@ -339,7 +313,7 @@ func gridCell(c *GridCell, spelled bool, used *[audit.NumLaws]bool) page.Cell {
 }
 
 // gridList shows a grid with a line for each of its cells.
-func gridList(g *Grid) *page.Page {
+func gridList(g *matrix.Grid) *page.Page {
 	p := &page.Page{}
 	b := p.Table("scenario", "configuration", "")
 	b.First, b.Most, b.Paths = maxGridName, words.MaxShownName, true
@@ -347,11 +321,11 @@ func gridList(g *Grid) *page.Page {
 	for _, r := range g.Rows {
 		for i, c := range g.Columns {
 			if i < len(r.Cells) {
-				label := words.Join([]string{page.Safe(r.Name), r.runs()}, ": ")
+				label := words.Join([]string{page.Safe(r.Name), runs(&r)}, ": ")
 				b.Cells(page.Cell{page.Say(label)}, page.Cell{page.Say(words.Name(c))}, gridCell(&r.Cells[i], true, &used))
 			}
 		}
 	}
-	g.without(p)
+	without(g, p)
 	return p
 }
