@@ -1,6 +1,7 @@
 package lsp
 
 import (
+	"cmp"
 	"context"
 
 	"dlock/dsl"
@@ -21,15 +22,14 @@ func symbols(_ context.Context, a *analysis, _ *place) (any, error) {
 		return all
 	}
 	out = append(out, lets(&a.script.Body)...)
-	for i, b := range a.script.Blocks {
-		head := a.span(b.Span)
-		until := len(a.lines) - 1
-		if i+1 < len(a.script.Blocks) {
-			until = a.script.Blocks[i+1].Span.Start.Line - 2
+	ends := map[int]int{} // the last line of a block by its first
+	for _, s := range dsl.Outline([]byte(a.whole)) {
+		for _, block := range s.Spans {
+			ends[block.Start.Line] = block.End.Line
 		}
-		for until > head.Start.Line && len(a.words(until)) == 0 && a.line(until) != "}" {
-			until--
-		}
+	}
+	for _, b := range a.script.Blocks {
+		head, until := a.span(b.Span), cmp.Or(ends[b.Span.Start.Line], len(a.lines))-1
 		name := b.Name
 		if name == "" {
 			name = b.Kind.String()

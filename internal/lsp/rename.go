@@ -3,14 +3,13 @@ package lsp
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/sourcegraph/jsonrpc2"
 
 	"dlock/dsl"
+	"dlock/internal/source/edit"
 )
 
 // nameAt returns the name at or just before a position.
@@ -53,14 +52,18 @@ func prepareRename(_ context.Context, a *analysis, p *place) (any, error) {
 	return a.span(name.Span), nil
 }
 
-var nameShape = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[A-Za-z_]\w*$`) })
+// isWord reports whether a text is exactly one name or keyword.
+func isWord(s string) bool {
+	t := dsl.Tokens(s)
+	return len(t) == 1 && t[0].Word && t[0].Text == s
+}
 
 func rename(_ context.Context, a *analysis, p *place) (any, error) {
 	name, found := a.nameAt(p.Position)
 	switch {
 	case !found:
 		return nil, refuse("there is no name here that can be changed")
-	case !nameShape().MatchString(p.NewName):
+	case !isWord(p.NewName):
 		return nil, refuse("%q is no name: a name has letters, digits and _, and begins with no digit", p.NewName)
 	case name.InRange:
 		return nil, refuse("%s belongs to a range of clients; write the range as a list first", name.Name)
@@ -68,17 +71,14 @@ func rename(_ context.Context, a *analysis, p *place) (any, error) {
 		return nil, refuse("%s has a meaning in this file already", p.NewName)
 	}
 	edits := []textEdit{}
-	var renamed strings.Builder
-	done := 0
+	var renamed []edit.Edit
 	for _, o := range a.occurrences() {
 		if o.Symbol == name.Symbol {
 			edits = append(edits, textEdit{a.span(o.Span), p.NewName})
-			renamed.WriteString(a.whole[done:o.Span.Start.Offset] + p.NewName)
-			done = o.Span.End.Offset
+			renamed = append(renamed, edit.Replace(o.Span, p.NewName))
 		}
 	}
-	renamed.WriteString(a.whole[done:])
-	if err := a.checkRename(analyse(newText(a.uri, 0, renamed.String())), name.Name, p.NewName); err != nil {
+	if err := a.checkRename(analyse(newText(a.uri, 0, edit.Apply(a.whole, renamed...))), name.Name, p.NewName); err != nil {
 		return nil, err
 	}
 	return workspaceEdit{map[string][]textEdit{a.uri: edits}}, nil

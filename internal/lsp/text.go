@@ -1,10 +1,8 @@
 package lsp
 
 import (
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"unicode/utf16"
 
 	"dlock/dsl"
@@ -91,42 +89,15 @@ type word struct {
 	from, to int // bytes of the line
 }
 
-// wordShape is a name, a word of the language or a number, which may hold hyphens between letters.
-var wordShape = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`[A-Za-z_][\w]*(?:-[A-Za-z]\w*)*|\d+`) })
-
 // words lists the words of a line, without those of comments and texts.
 func (t *text) words(n int) []word {
-	line := t.line(n)
 	var out []word
-	for _, part := range code(line) {
-		for _, m := range wordShape().FindAllStringIndex(line[part[0]:part[1]], -1) {
-			out = append(out, word{line[part[0]+m[0] : part[0]+m[1]], n, part[0] + m[0], part[0] + m[1]})
+	for _, token := range dsl.Tokens(t.line(n)) {
+		if token.Word || token.Number {
+			out = append(out, word{token.Text, n, token.At.Offset, token.At.Offset + len(token.Text)})
 		}
 	}
 	return out
-}
-
-// code gives the stretches of a line that are neither comment nor text.
-func code(line string) [][2]int {
-	var out [][2]int
-	from, inText := 0, false
-	for i := 0; i < len(line); i++ {
-		switch c := line[i]; {
-		case inText && c == '\\':
-			i++
-		case c == '"':
-			if !inText {
-				out = append(out, [2]int{from, i})
-			}
-			inText, from = !inText, i+1
-		case c == '#' && !inText:
-			return append(out, [2]int{from, i})
-		}
-	}
-	if inText {
-		return out
-	}
-	return append(out, [2]int{min(from, len(line)), len(line)})
 }
 
 // wordAt gives the word at or just before a position.

@@ -19,7 +19,7 @@ func completion(_ context.Context, a *analysis, p *place) (any, error) {
 	}
 	var before []string
 	for _, w := range a.words(p.Position.Line) {
-		if w.to < at {
+		if w.to < at && (line[w.to] != '-' || strings.ContainsAny(line[w.to:at], " \t")) { // `lock-de` is one unfinished word
 			before = append(before, w.text)
 		}
 	}
@@ -47,7 +47,7 @@ func completion(_ context.Context, a *analysis, p *place) (any, error) {
 // does not know yet who its client is.
 func (a *analysis) acts(before []string) bool {
 	last := before[len(before)-1]
-	return before[0] == "at" && len(before) > 2 && nameShape().MatchString(last) && !slices.Contains(a.lets(), last) &&
+	return before[0] == "at" && len(before) > 2 && isWord(last) && !slices.Contains(a.lets(), last) &&
 		!slices.ContainsFunc(dsl.Vocabulary(), func(g dsl.WordGroup) bool {
 			return slices.ContainsFunc(g.Words, func(w dsl.Word) bool { return w.Text == last })
 		})
@@ -69,7 +69,8 @@ func fitting(before []string) []string {
 
 // inCode tells whether a byte of a line is neither in a comment nor in a text.
 func inCode(line string, at int) bool {
-	return slices.ContainsFunc(code(line), func(part [2]int) bool { return part[0] <= at && at <= part[1] })
+	t := dsl.Tokens(line[:at] + " x") // a comment or an open text would swallow the word
+	return t[len(t)-1].Word
 }
 
 // names lists the lets, clients, locks and resources of the file. In a text with errors they are found where they are written.

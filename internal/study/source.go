@@ -1,14 +1,13 @@
 package study
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"dlock/audit"
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
+	"dlock/internal/source/edit"
 )
 
 // write gives a witness its text: the explored file with its holes filled in if lines in their order say it all, else a
@@ -117,130 +116,41 @@ func asked(rec *engine.Record, w *engine.WriteOp) string {
 // fillIn writes an explored file with its holes filled in: the explore block becomes a run, claims become the pins, other
 // blocks go, comments stay. Only the one that the file begins with goes too: it is about all members.
 func fillIn(source string, p *compile.Plan, choice []int64, title, about, pins string) string {
-	lines := strings.Split(strings.ReplaceAll(strings.TrimPrefix(source, "\ufeff"), "\r\n", "\n"), "\n")
-	begin := 0 // behind the first comment
-	for begin < len(lines) && strings.TrimSpace(lines[begin]) == "" {
-		begin++
-	}
-	for begin < len(lines) && strings.HasPrefix(strings.TrimSpace(lines[begin]), "#") {
-		begin++
-	}
-	if len(p.Family().Holes()) > 0 {
-		fillHoles(lines, p.Family().Holes(), choice)
-	}
-	var b strings.Builder
-	depth, skip, mine := 0, -1, -1
-	titled := p.Line > 0 // the run has the title, if there is a block for it
-	for i, line := range lines {
-		first, opens, closes := shape(line)
-		if closes {
-			depth--
-		}
+	d := edit.Read(source)
+	edits := append(fillHoles(d, p.Family().Holes(), choice), d.Header())
+	for _, s := range d.All {
 		switch {
-		case i < begin:
-		case skip >= 0:
-			if closes && depth == skip && !opens {
-				skip = -1
-			}
-		case i+1 == p.Line:
-			mine = depth
-			fmt.Fprintf(&b, "run %s {\n", compile.Quote(title))
-		case first == "run" || first == "sweep" || first == "explore", strings.HasPrefix(line, absent) && opens:
-			skip = depth
-		case first == "expect" || first == "ask" || first == "where" || first == "ties" || strings.HasPrefix(line, absent):
-		case closes && !opens && depth == mine:
-			b.WriteString(pins + "}\n")
-			mine = -1
-		case p.Line == 0 && first == "scenario":
-		default:
-			if !titled && first != "" && !strings.HasPrefix(first, "#") {
-				fmt.Fprintf(&b, "%sscenario %s\n\n", about, compile.Quote(title))
-				titled = true
-			}
-			b.WriteString(line + "\n")
-		}
-		if opens {
-			depth++
+		case s.Tokens[0].At.Line == p.Line:
+			edits = append(edits, d.Line(s.Lo, "run "+compile.Quote(title)+" {\n"), d.Line(s.Last, pins+"}\n"))
+		case edit.IsBlock(s), edit.IsMeta(s), p.Line == 0 && edit.Is(s, "scenario"):
+			edits = append(edits, edit.Drop(s))
 		}
 	}
-	if p.Line == 0 { // a family without a block
-		b.WriteString(pins)
+	if p.Line > 0 {
+		return edit.Apply(d.Text, edits...)
 	}
-	return b.String()
+	// Without a block, the file itself gets the title and the pins.
+	if d = d.With(edits...); len(d.Top) == 0 {
+		return d.Text + pins
+	}
+	return edit.Apply(d.Text, edit.Insert(d.Top[0].Lo, about+"scenario "+compile.Quote(title)+"\n\n")) + "\n" + pins
 }
 
-// absent marks a line that is not there; no line of the language begins with it.
-const absent = "\x00"
-
-// fillHoles writes choices in place of holes, the last of a line first so that places stay right.
-func fillHoles(lines []string, holes []compile.FamilyHole, choice []int64) {
-	for h := len(holes) - 1; h >= 0; h-- {
+// fillHoles returns the edits that replace holes by choices.
+func fillHoles(d *edit.Doc, holes []compile.FamilyHole, choice []int64) []edit.Edit {
+	edits := make([]edit.Edit, len(holes))
+	for h := range holes {
 		hole := &holes[h]
-		at, line := hole.Span, &lines[hole.Line-1]
-		from, to := column(*line, at.Start.Col), column(*line, at.End.Col)
-		before := (*line)[:from]
-		text := ""
-		switch {
-		case hole.Kind == dsl.MaybeHole && choice[h] >= 0 && hole.Values[choice[h]] == 0:
-			*line = absent + *line
-			continue
-		case choice[h] < 0:
-			// It stands in a line that is not there, so any value will do.
-			text = fmt.Sprint(hole.Values[0])
-		case hole.Kind == dsl.ServerHole:
-			text = fmt.Sprintf("s%d", hole.Values[choice[h]])
+		switch v := hole.Values[max(choice[h], 0)]; { // a hole without a choice is in a line that is dropped
 		case hole.Kind == dsl.NumberHole:
-			text = fmt.Sprint(hole.Values[choice[h]])
-		}
-		if jump := strings.TrimRight(strings.TrimSuffix(before, "+"), " "); hole.Kind == dsl.NumberHole && strings.HasSuffix(jump, " clock") {
-			before = jump + " "
-			if text[0] != '-' {
-				text = "+" + text
-			}
-		}
-		after := (*line)[to:]
-		if opened, closed := strings.CutSuffix(before, "("); closed && text[0] != '-' && strings.HasPrefix(after, ")") && !endsWord(opened) {
-			before, after = opened, after[1:] // they held the hole together, and a number needs none
-		}
-		*line = before + text + after
-	}
-}
-
-// endsWord tells whether a text ends with a name, so that a parenthesis behind it belongs to a call.
-func endsWord(s string) bool {
-	return s != "" && (s[len(s)-1] == '_' || s[len(s)-1] >= '0' && s[len(s)-1] <= '9' || s[len(s)-1]|0x20 >= 'a' && s[len(s)-1]|0x20 <= 'z')
-}
-
-// column turns a column in characters, from 1, into a place in bytes.
-func column(line string, col int) int {
-	n := 1
-	for i := range line {
-		if n == col {
-			return i
-		}
-		n++
-	}
-	return len(line)
-}
-
-// shape gives a line's first word, and whether it closes a block or opens one.
-func shape(line string) (first string, opens, closes bool) {
-	inString := false
-	end := len(line)
-	for i := 0; i < len(line); i++ {
-		switch c := line[i]; {
-		case c == '\\' && inString:
-			i++
-		case c == '"':
-			inString = !inString
-		case c == '#' && !inString:
-			end = i
-		}
-		if end < len(line) {
-			break
+			edits[h] = d.SetNumber(hole.Span, v)
+		case hole.Kind == dsl.ServerHole:
+			edits[h] = edit.Replace(hole.Span, hole.Text(v))
+		case v == 0:
+			edits[h] = edit.Drop(d.At(hole.Span.Start.Offset))
+		default:
+			edits[h] = edit.Replace(hole.Span, "")
 		}
 	}
-	text := strings.TrimSpace(strings.TrimPrefix(line[:end], absent))
-	first, _, _ = strings.Cut(text, " ")
-	return first, strings.HasSuffix(text, "{"), strings.HasPrefix(text, "}")
+	return edits
 }

@@ -18,7 +18,7 @@ func (s *scan) findKnobs(prog *engine.Program) {
 	}
 	ticks, counts := map[string]bool{}, map[string]bool{} // lets that times are made of, and numbers of servers and rates
 	var all []numbers.Place
-	for _, b := range numbers.Bodies(s.script) {
+	for _, b := range s.script.Bodies() {
 		for _, p := range numbers.Of(b.Steps) {
 			if !p.Kind.IsTime() {
 				s.reach(*p.Expr, counts)
@@ -70,7 +70,7 @@ func (s *scan) settingKnobs() {
 			continue
 		}
 		var set *dsl.Setting
-		for _, b := range numbers.Bodies(s.script) {
+		for _, b := range s.script.Bodies() {
 			for _, one := range b.Settings {
 				if one.Name == name {
 					set = one

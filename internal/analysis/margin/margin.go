@@ -13,6 +13,7 @@ import (
 	"dlock/engine"
 	"dlock/internal/sim/horizon"
 	"dlock/internal/sim/rerun"
+	"dlock/internal/source/edit"
 	"dlock/internal/source/numbers"
 )
 
@@ -202,7 +203,7 @@ func newScan(script *dsl.Script, b *dsl.Block, o Options) *scan {
 	if b != nil {
 		s.out.Name, s.out.Line = b.Name, b.Span.Start.Line
 	}
-	for _, body := range numbers.Bodies(s.script) {
+	for _, body := range s.script.Bodies() {
 		for _, l := range body.Lets {
 			s.lets[l.Name] = l
 		}
@@ -263,7 +264,7 @@ func (s *scan) moved(k *Knob, by engine.Tick) *world {
 	over := s.over
 	if len(k.exprs) == 0 {
 		over = slices.DeleteFunc(slices.Clone(over), func(o compile.Override) bool { return o.Name == k.Name })
-		over = append(over, compile.Override{Name: k.Name, Value: decimal(k.Value + by)})
+		over = append(over, compile.Override{Name: k.Name, Value: edit.Number(int64(k.Value + by))})
 	} else if k.Value+by < 0 && k.Place.Kind != numbers.Jump {
 		return nil
 	}

@@ -142,5 +142,3 @@ func heldBack(rec *engine.Record, e *engine.Event) string {
 	}
 	return rec.Program.TextOf(&rec.Program.Steps[e.Step])
 }
-
-func decimal(t engine.Tick) string { return strconv.FormatInt(int64(t), 10) }

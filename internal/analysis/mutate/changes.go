@@ -3,11 +3,10 @@ package mutate
 import (
 	"cmp"
 	"slices"
-	"strconv"
-	"strings"
 
 	"dlock/dsl"
 	"dlock/engine"
+	"dlock/internal/source/edit"
 	"dlock/internal/source/numbers"
 )
 
@@ -34,33 +33,12 @@ type Change struct {
 	Other int    // Swapped: the line of the other, whose words are Is
 
 	block int // whose lines it changes, -1 for those of the top level, which all blocks have
-	edits []edit
-}
-
-// edit puts another text in the place of a stretch.
-type edit struct {
-	lo, hi int
-	text   string
-}
-
-// apply does edits that do not overlap. Of those at one place the first comes first.
-func apply(text string, edits []edit) string {
-	edits = slices.Clone(edits)
-	slices.SortStableFunc(edits, func(a, b edit) int { return cmp.Compare(a.lo, b.lo) })
-	var b strings.Builder
-	at := 0
-	for _, e := range edits {
-		b.WriteString(text[at:e.lo])
-		b.WriteString(e.text)
-		at = e.hi
-	}
-	b.WriteString(text[at:])
-	return b.String()
+	edits []edit.Edit
 }
 
 // finder lists the changes of a text.
 type finder struct {
-	text  string
+	doc   *edit.Doc
 	ticks []map[int]engine.Tick // by run that was played: when the step of a line comes, or how long after its outcome
 	block int                   // whose lines it goes through, -1 for the top level
 	seen  int                   // blocks so far
@@ -70,7 +48,7 @@ type finder struct {
 	times map[[2]int]bool // the line and column of each literal that is a time; empty if the unit is 1
 }
 
-func newFinder(text string) *finder { return &finder{text: text, block: -1} }
+func newFinder(text string) *finder { return &finder{doc: edit.Read(text), block: -1} }
 
 // scale makes the times of a script move by a unit too: in a file in milliseconds, one tick rarely alters anything.
 func (f *finder) scale(script *dsl.Script, unit engine.Tick) {
@@ -83,36 +61,26 @@ func (f *finder) scale(script *dsl.Script, unit engine.Tick) {
 // lines goes through the lines of a block.
 func (f *finder) lines(list []*dsl.Statement) {
 	for _, s := range list {
-		switch s.Tokens[0].Text {
-		case "expect", "ask", "scenario", "where", "ties": // what is claimed and which members there are, but nothing that happens
+		if edit.IsMeta(s) || edit.Is(s, "scenario") {
 			continue
-		case "run", "sweep", "explore", "steps":
-		default:
+		}
+		if !edit.IsBlock(s) && !edit.Is(s, "steps") {
 			f.numbers(s)
 			f.settings(s)
-			f.add(s, Change{Kind: Dropped, Was: f.words(s), edits: []edit{{s.Lo, s.Hi, ""}}})
+			f.add(s, Change{Kind: Dropped, Was: f.words(s), edits: []edit.Edit{edit.Drop(s)}})
 		}
-		if opensBlock(s) {
+		if edit.IsBlock(s) {
 			f.block = f.seen
 			f.seen++
 		}
 		for _, b := range s.Blocks {
 			f.lines(b)
 		}
-		if opensBlock(s) {
+		if edit.IsBlock(s) {
 			f.block = -1
 		}
 	}
 	f.swaps(list)
-}
-
-// opensBlock tells whether a run, a sweep or a family begins with a line.
-func opensBlock(s *dsl.Statement) bool {
-	switch s.Tokens[0].Text {
-	case dsl.RunBlock.String(), dsl.SweepBlock.String(), dsl.ExploreBlock.String():
-		return true
-	}
-	return false
 }
 
 func (f *finder) add(s *dsl.Statement, c Change) {
@@ -122,16 +90,11 @@ func (f *finder) add(s *dsl.Statement, c Change) {
 
 // words gives the first line of a statement without its comment.
 func (f *finder) words(s *dsl.Statement) string {
-	words := f.between(s.Tokens, 0, len(s.Tokens))
+	words := f.doc.Old(edit.Tokens(s.Tokens, ""))
 	if len(s.Blocks) > 0 {
 		words += " … }"
 	}
 	return words
-}
-
-// between gives the text of some tokens.
-func (f *finder) between(t []dsl.Token, from, to int) string {
-	return f.text[t[from].At.Offset : t[to-1].At.Offset+len(t[to-1].Text)]
 }
 
 // numbers moves each number of a line. The values of a hole say which members there are, and stay.
@@ -142,23 +105,23 @@ func (f *finder) numbers(s *dsl.Statement) {
 			i = behindHole(t, i+1) - 1
 			continue
 		}
-		n, err := strconv.ParseInt(t[i].Text, 10, 64)
-		if !t[i].Number || err != nil {
+		n, ok := edit.Value(t[i])
+		if !ok {
 			continue
 		}
 		from := max(i-1, 0)
 		if from > 0 && t[from].Text == "=" {
 			from--
 		}
-		before := f.text[t[from].At.Offset:t[i].At.Offset]
+		before := f.doc.Text[t[from].At.Offset:t[i].At.Offset]
 		values := []int64{n + 1, n - 1}
 		if f.times[[2]int{t[i].At.Line, t[i].At.Col}] {
 			values = append(values, n+f.unit, n-f.unit)
 		}
 		for _, v := range values {
 			if v >= 0 {
-				is := strconv.FormatInt(v, 10)
-				f.add(s, Change{Kind: Moved, Was: before + t[i].Text, Is: before + is, edits: []edit{{t[i].At.Offset, t[i].At.Offset + len(t[i].Text), is}}})
+				is := edit.Number(v)
+				f.add(s, Change{Kind: Moved, Was: before + t[i].Text, Is: before + is, edits: []edit.Edit{edit.Tokens(t[i:i+1], is)}})
 			}
 		}
 	}
@@ -197,8 +160,7 @@ func (f *finder) settings(s *dsl.Statement) {
 		}
 		for _, w := range dsl.SettingWords(t[i].Text) {
 			if w != "number" && w != "text" && w != t[i+1].Text {
-				lo, value := t[i+1].At.Offset, f.between(t, i+1, to)
-				f.add(s, Change{Kind: Turned, Was: f.between(t, i, to), Is: t[i].Text + " " + w, edits: []edit{{lo, lo + len(value), w}}})
+				f.add(s, Change{Kind: Turned, Was: f.doc.Old(edit.Tokens(t[i:to], "")), Is: t[i].Text + " " + w, edits: []edit.Edit{edit.Tokens(t[i+1:to], w)}})
 			}
 		}
 	}
@@ -229,8 +191,7 @@ func (f *finder) swaps(list []*dsl.Statement) {
 	for _, p := range pairs {
 		a, b := list[p.a], list[p.b]
 		if was, is := f.words(a), f.words(b); was != is {
-			f.add(a, Change{Kind: Swapped, Was: was, Is: is, Other: b.Tokens[0].At.Line,
-				edits: []edit{{a.Lo, a.Hi, f.text[b.Lo:b.Hi]}, {b.Lo, b.Hi, f.text[a.Lo:a.Hi]}}})
+			f.add(a, Change{Kind: Swapped, Was: was, Is: is, Other: b.Tokens[0].At.Line, edits: f.doc.Swap(a, b)})
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
+	"dlock/internal/source/edit"
 )
 
 // told gives the changes of a text in short.
@@ -54,7 +55,7 @@ func TestSwaps(t *testing.T) {
 	for _, c := range f.all {
 		if c.Kind == Swapped {
 			got = append(got, fmt.Sprintf("%d %d %d", c.block, c.Line, c.Other))
-			if lines := strings.Split(apply(text, c.edits), "\n"); c.Line == 5 && (lines[4] != "  at x D read # d" || lines[5] != "  at x C read") {
+			if lines := strings.Split(edit.Apply(text, c.edits...), "\n"); c.Line == 5 && (lines[4] != "  at x D read # d" || lines[5] != "  at x C read") {
 				t.Errorf("%q", lines)
 			}
 		}

@@ -15,6 +15,7 @@ import (
 	"dlock/dsl"
 	"dlock/engine"
 	"dlock/internal/sim/rerun"
+	"dlock/internal/source/edit"
 	"dlock/internal/source/numbers"
 	"dlock/internal/study"
 )
@@ -101,30 +102,25 @@ type Options struct {
 
 // tester runs changed texts.
 type tester struct {
-	name    string
-	text    string
-	outline []*dsl.Statement
-	base    []outcome
-	sound   [][]bool // by block and claim: it holds as it is
-	out     *File
-	o       Options
+	name  string
+	doc   *edit.Doc
+	base  []outcome
+	sound [][]bool // by block and claim: it holds as it is
+	out   *File
+	o     Options
 }
 
 // Of tries the changes of a file. Without a File there are diagnostics with errors, or an error: the context's, or a *study.FaultError.
 func Of(ctx context.Context, name string, text []byte, o Options) (*File, dsl.Diagnostics, error) {
-	t := &tester{name: name, text: string(text), o: o}
-	if len(text) > 0 && text[len(text)-1] != '\n' {
-		t.text += "\n"
-	}
-	file, ds, err := t.run(ctx, t.text, nil)
+	find := newFinder(string(text))
+	t := &tester{name: name, doc: find.doc, o: o}
+	file, ds, err := t.run(ctx, t.doc.Text, nil)
 	if file == nil {
 		return nil, ds, err
 	}
-	t.outline = dsl.Outline([]byte(t.text))
 	t.out = &File{Script: file.Script}
-	find := newFinder(t.text)
 	const line = 100 // to read a line takes as long as so many events
-	work := line * int64(1+strings.Count(t.text, "\n"))
+	work := line * int64(1+strings.Count(t.doc.Text, "\n"))
 	held, unit := work, engine.Tick(1)
 	for i := range file.Items {
 		it := &file.Items[i]
@@ -155,7 +151,7 @@ func Of(ctx context.Context, name string, text []byte, o Options) (*File, dsl.Di
 		find.scale(file.Script, unit)
 	}
 	t.o.Jobs = min(o.Jobs, int(maxHeld/held))
-	find.lines(t.outline)
+	find.lines(t.doc.Top)
 	t.out.Changes = len(find.all)
 	for _, c := range evenly(find.all, work) {
 		t.out.Mutants = append(t.out.Mutants, Mutant{Change: c})
@@ -319,7 +315,7 @@ func (t *tester) some(ctx context.Context, text string, want func(block int) boo
 // try finds the fate of a change.
 func (t *tester) try(ctx context.Context, i int) error {
 	m := &t.out.Mutants[i]
-	items, err := t.some(ctx, apply(t.text, m.edits), func(k int) bool { return (m.block < 0 || m.block == k) && !t.base[k].limited })
+	items, err := t.some(ctx, edit.Apply(t.doc.Text, m.edits...), func(k int) bool { return (m.block < 0 || m.block == k) && !t.base[k].limited })
 	if items == nil {
 		return err
 	}

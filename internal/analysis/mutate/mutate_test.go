@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"dlock/dsl"
+	"dlock/internal/source/edit"
 	"dlock/internal/testutil/effort"
 	"dlock/internal/testutil/randprog"
 	"dlock/internal/testutil/randtext"
@@ -106,12 +106,12 @@ func TestWhatCannotRun(t *testing.T) {
 
 // pasted gives a text with the claims that were missing.
 func pasted(text string, f *File) string {
-	t := &tester{text: text, outline: dsl.Outline([]byte(text))}
+	t := &tester{doc: edit.Read(text)}
 	all := make([]probes, len(f.Blocks))
 	for _, p := range f.Missing {
 		all[p.Block] = append(all[p.Block], p.Text)
 	}
-	return apply(text, t.with(all))
+	return edit.Apply(text, t.with(all)...)
 }
 
 // Whoever pastes the claims that are missing has claims that hold, and that notice what was said.

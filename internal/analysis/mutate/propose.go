@@ -11,6 +11,7 @@ import (
 	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/sim/rerun"
+	"dlock/internal/source/edit"
 	"dlock/internal/study"
 )
 
@@ -175,20 +176,20 @@ func ofFamily(e *study.Explore, add adder) {
 type probes []string
 
 // with gives the edits that put claims into the blocks of the text.
-func (t *tester) with(all []probes) []edit {
-	var out []edit
+func (t *tester) with(all []probes) []edit.Edit {
+	var out []edit.Edit
 	block := 0
-	for _, s := range t.outline {
-		if !opensBlock(s) {
+	for _, s := range t.doc.Top {
+		if !edit.IsBlock(s) {
 			continue
 		}
 		if len(all[block]) > 0 {
-			out = append(out, edit{s.Last, s.Last, strings.Join(all[block], "\n") + "\n"})
+			out = append(out, edit.Insert(s.Last, strings.Join(all[block], "\n")+"\n"))
 		}
 		block++
 	}
 	if block == 0 && len(all[0]) > 0 { // a file without blocks
-		out = append(out, edit{len(t.text), len(t.text), strings.Join(all[0], "\n") + "\n"})
+		out = append(out, edit.Insert(len(t.doc.Text), strings.Join(all[0], "\n")+"\n"))
 	}
 	return out
 }
@@ -263,10 +264,10 @@ func (t *tester) keepTrue(ctx context.Context, all []probes) error {
 }
 
 // judged gives the verdicts about some claims of a block of a text with some edits; none if one of them is an error.
-func (t *tester) judged(ctx context.Context, edits []edit, k int, some probes) ([]study.Claim, error) {
+func (t *tester) judged(ctx context.Context, edits []edit.Edit, k int, some probes) ([]study.Claim, error) {
 	alone := make([]probes, len(t.base))
 	alone[k] = some
-	items, err := t.some(ctx, apply(t.text, slices.Concat(edits, t.with(alone))), func(block int) bool { return block == k })
+	items, err := t.some(ctx, edit.Apply(t.doc.Text, slices.Concat(edits, t.with(alone))...), func(block int) bool { return block == k })
 	if items == nil {
 		return nil, err
 	}
@@ -275,11 +276,11 @@ func (t *tester) judged(ctx context.Context, edits []edit, k int, some probes) (
 }
 
 // sayable leaves out the claims of a block that are errors in a text with some edits.
-func (t *tester) sayable(ctx context.Context, edits []edit, k int, all probes) (probes, error) {
+func (t *tester) sayable(ctx context.Context, edits []edit.Edit, k int, all probes) (probes, error) {
 	kept := make([]probes, len(t.base))
 	kept[k] = slices.Clone(all)
 	for { // the parser may stop before it has reported every error
-		text := apply(t.text, slices.Concat(edits, t.with(kept)))
+		text := edit.Apply(t.doc.Text, slices.Concat(edits, t.with(kept))...)
 		ds, err := rerun.Await(ctx, func() dsl.Diagnostics {
 			_, ds := dsl.Parse(t.name, []byte(text))
 			return ds

@@ -9,8 +9,10 @@ import (
 	"unicode"
 
 	"dlock/dsl"
+	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/sim/rerun"
+	"dlock/internal/source/edit"
 	"dlock/internal/study"
 )
 
@@ -23,8 +25,7 @@ const grace = 300 * time.Millisecond
 // finish returns the text of the result. If an interrupt leaves no time to run it again, it stays unformatted and claims only the laws,
 // which every accepted candidate is known to break.
 func (s *shrinker) finish(ctx context.Context) []byte {
-	s.entitle()
-	text := s.doc.text(nil)
+	text := s.entitled()
 	late, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
 	stop := context.AfterFunc(ctx, func() { time.AfterFunc(grace, cancel) })
@@ -59,8 +60,8 @@ func (s *shrinker) withClaims(ctx context.Context, text string) []byte {
 	}
 }
 
-// entitle replaces the title and the description by a title that is true of the result.
-func (s *shrinker) entitle() {
+// entitled returns the schedule with a title that is true of the result.
+func (s *shrinker) entitled() string {
 	laws := make([]string, len(s.keep))
 	for i, l := range s.keep {
 		laws[i] = l.String()
@@ -74,18 +75,11 @@ func (s *shrinker) entitle() {
 	if from == "-" {
 		from = "standard input"
 	}
-	head := "scenario " + quoted("a schedule that breaks "+strings.Join(laws, " and ")+", shrunk from "+from)
-	s.doc.lead = nil
-	for _, n := range s.doc.list {
-		if n.word(0) == "scenario" {
-			n.head, n.above, n.trail = head, nil, ""
-			return
-		}
+	head := "scenario " + compile.Quote("a schedule that breaks "+strings.Join(laws, " and ")+", shrunk from "+from)
+	if n := findDefinition(s.doc.Top, "scenario"); n != nil {
+		return edit.Apply(s.doc.Text, append(uncomment(s.doc, n), edit.Tokens(n.Tokens, head))...)
 	}
-	if len(s.doc.list) > 0 {
-		s.doc.list[0].blank = true
-	}
-	s.doc.list = slices.Insert(s.doc.list, 0, &node{head: head})
+	return head + "\n\n" + s.doc.Text
 }
 
 // claims pins the result: the laws, the effects, the final value, and the outcome of each write.
@@ -112,7 +106,7 @@ func (s *shrinker) claims(text string) []string {
 			of = " of " + rec.Program.Resources[i].Name
 		}
 		if final := rec.Value(rec.ValueOf(i)); len(final) <= dsl.MaxTextLength/2 && !rec.Program.OnlyEffects() {
-			add("expect final %s%s", quoted(final), of)
+			add("expect final %s%s", compile.Quote(final), of)
 		}
 	}
 	for i := range rec.Events {

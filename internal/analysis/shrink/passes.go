@@ -2,140 +2,95 @@ package shrink
 
 import (
 	"slices"
-	"strconv"
-	"strings"
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
+	"dlock/internal/source/edit"
 	"dlock/internal/source/numbers"
 )
 
 // dropStatements takes out statements, many at once while that works, then blocks.
-func (s *shrinker) dropStatements() bool { return s.dropFrom(&s.doc.list) }
+func (s *shrinker) dropStatements() bool {
+	return s.dropFrom(func() []*dsl.Statement { return s.doc.Top })
+}
 
-func (s *shrinker) dropFrom(list *[]*node) bool {
-	smaller := false
-	for size := len(*list); size >= 1; size /= 2 {
+// dropFrom shrinks a list of statements. The list is a function because each accepted candidate replaces s.doc.
+func (s *shrinker) dropFrom(list func() []*dsl.Statement) bool {
+	before := s.doc
+	for size := len(list()); size >= 1; size /= 2 {
 		// From the end: what comes late needs what comes early, a let or a lock, and seldom the other way round.
-		for hi := len(*list); hi > 0 && !s.short; {
-			lo := max(0, hi-size)
-			old := *list
-			var kept []*node
-			for _, n := range old[lo:hi] {
-				if n.word(0) == "scenario" { // it says what this is, and does nothing
-					kept = append(kept, n)
+		for hi := len(list()); hi > 0 && !s.short; hi -= size {
+			var edits []edit.Edit
+			for _, n := range list()[max(0, hi-size):hi] {
+				if !edit.Is(n, "scenario") {
+					edits = append(edits, drop(s.doc, n))
 				}
 			}
-			*list = slices.Concat(old[:lo], kept, old[hi:])
-			if len(*list) < len(old) && s.holds() {
-				smaller = true
-			} else {
-				*list = old
+			if len(edits) > 0 {
+				s.try(edits...)
 			}
-			hi = lo
 		}
 	}
-	for _, n := range *list {
-		for i := len(n.parts) - 1; i >= 0; i-- {
-			was := *n
-			n.head, n.parts = n.without(i)
-			if s.holds() {
-				smaller = true
-				continue
+	for k := range list() {
+		for i := len(list()[k].Blocks) - 1; i >= 0; i-- {
+			if !s.try(s.doc.DropBlock(list()[k], i)...) {
+				s.dropFrom(func() []*dsl.Statement { return list()[k].Blocks[i] })
 			}
-			*n = was
-			smaller = s.dropFrom(&n.parts[i].list) || smaller
 		}
 	}
-	return smaller
+	return s.doc != before
 }
 
-// each calls f with every statement.
-func each(list []*node, f func(*node)) {
-	for _, n := range list {
-		f(n)
-		for _, p := range n.parts {
-			each(p.list, f)
+// statements returns the indexes in s.doc.All of all statements but the title.
+func (s *shrinker) statements() []int {
+	var all []int
+	for i, n := range s.doc.All {
+		if !edit.Is(n, "scenario") {
+			all = append(all, i)
 		}
 	}
-}
-
-func (s *shrinker) nodes() []*node {
-	var all []*node
-	each(s.doc.list, func(n *node) {
-		if n.word(0) != "scenario" {
-			all = append(all, n)
-		}
-	})
 	return all
 }
 
 // dropWords takes stretches of words out of statements, the longest first: a suffix, a server of a list, an operand.
 func (s *shrinker) dropWords() bool {
 	smaller := false
-	for _, n := range s.nodes() {
-		for again := true; again && !s.short; {
-			again = s.dropStretch(n)
-			smaller = smaller || again
+	for _, i := range s.statements() {
+		for s.dropStretch(s.doc.All[i]) {
+			smaller = true
 		}
 	}
 	return smaller
 }
 
-func (s *shrinker) dropStretch(n *node) bool {
-	t := tokens(n.head)
-	for size := len(t) - 1; size >= 1; size-- {
-		for lo := len(t) - size; lo >= 0; lo-- {
-			end := len(n.head)
-			if lo+size < len(t) {
-				end = t[lo+size].lo
-			}
-			if s.rewrite(n, strings.TrimSpace(n.head[:t[lo].lo]+n.head[end:])) {
+func (s *shrinker) dropStretch(n *dsl.Statement) bool {
+	count, comments := len(edit.Head(n)), outdated(s.doc, n)
+	for size := count - 1; size >= 1; size-- {
+		for lo := count - size; lo >= 0 && !s.short; lo-- {
+			if s.try(append(comments, edit.DropTokens(n, lo, lo+size))...) {
 				return true
-			}
-			if s.short {
-				return false
 			}
 		}
 	}
 	return false
 }
 
-// rewrite gives a statement other words if the laws stay broken.
-func (s *shrinker) rewrite(n *node, head string) bool {
-	was := *n
-	n.head = head
-	n.changed()
-	if s.holds() {
-		return true
-	}
-	*n = was
-	return false
-}
+// literal locates a number in s.doc.All. It stays valid while only numbers change.
+type literal struct{ statement, token int }
 
-// digits is a number of a statement.
-type digits struct {
-	n *node
-	i int // which of its tokens
-}
-
-func (d digits) value() (int64, bool) {
-	t := tokens(d.n.head)
-	if d.i >= len(t) || !t[d.i].number {
-		return 0, false
-	}
-	v, err := strconv.ParseInt(d.n.head[t[d.i].lo:t[d.i].hi], 10, 64)
-	return v, err == nil
+func (s *shrinker) value(d literal) int64 {
+	v, _ := edit.Value(s.doc.All[d.statement].Tokens[d.token])
+	return v
 }
 
 // numbersOf lists every number of the schedule.
-func (s *shrinker) numbersOf() []digits {
-	var all []digits
-	for _, n := range s.nodes() {
-		for i, t := range tokens(n.head) {
-			if t.number {
-				all = append(all, digits{n, i})
+func (s *shrinker) numbersOf() []literal {
+	var all []literal
+	for k, n := range s.doc.All {
+		for i, t := range n.Tokens {
+			if t.Number {
+				all = append(all, literal{k, i})
 			}
 		}
 	}
@@ -143,37 +98,20 @@ func (s *shrinker) numbersOf() []digits {
 }
 
 // lower makes some numbers smaller by the same amount if the laws stay broken.
-func (s *shrinker) lower(by int64, some []digits) bool {
-	was := make(map[*node]node, len(some))
-	back := func() {
-		for _, d := range some {
-			if old, ok := was[d.n]; ok {
-				*d.n = old
-			}
-		}
-	}
+func (s *shrinker) lower(by int64, some []literal) bool {
+	var edits []edit.Edit
 	for _, d := range some {
-		if _, ok := was[d.n]; !ok {
-			was[d.n] = *d.n
-			d.n.changed()
-		}
-		v, ok := d.value()
-		if !ok || v < by {
-			back()
+		n, v := s.doc.All[d.statement], s.value(d)
+		if v < by {
 			return false
 		}
-		t := tokens(d.n.head)[d.i]
-		d.n.head = d.n.head[:t.lo] + strconv.FormatInt(v-by, 10) + d.n.head[t.hi:]
+		edits = append(append(edits, edit.Tokens(n.Tokens[d.token:d.token+1], edit.Number(v-by))), outdated(s.doc, n)...)
 	}
-	if s.holds() {
-		return true
-	}
-	back()
-	return false
+	return s.try(edits...)
 }
 
 // lowerBy tries large steps, then small ones, and ends with steps of one.
-func (s *shrinker) lowerBy(most int64, some []digits) bool {
+func (s *shrinker) lowerBy(most int64, some []literal) bool {
 	smaller := false
 	for by := most; by >= 1 && !s.short; {
 		if s.lower(by, some) {
@@ -190,7 +128,7 @@ func (s *shrinker) lowerBy(most int64, some []digits) bool {
 func (s *shrinker) lowerNumbers() bool {
 	smaller := false
 	for _, d := range s.numbersOf() {
-		if v, ok := d.value(); ok && s.lowerBy(v, []digits{d}) {
+		if s.lowerBy(s.value(d), []literal{d}) {
 			smaller = true
 		}
 	}
@@ -203,17 +141,17 @@ func (s *shrinker) lowerNumbers() bool {
 	smaller = s.lowerFrom(ticks, nil) || smaller
 	for _, d := range s.numbersOf() {
 		if !s.short && !slices.Contains(ticks, d) {
-			smaller = s.lowerFrom(ticks, []digits{d}) || smaller
+			smaller = s.lowerFrom(ticks, []literal{d}) || smaller
 		}
 	}
 	return smaller
 }
 
 // lowerFrom makes all of some numbers that are at least so large smaller, for every size that there is.
-func (s *shrinker) lowerFrom(some, with []digits) bool {
+func (s *shrinker) lowerFrom(some, with []literal) bool {
 	var sizes []int64
 	for _, d := range some {
-		if v, ok := d.value(); ok && v > 0 {
+		if v := s.value(d); v > 0 {
 			sizes = append(sizes, v)
 		}
 	}
@@ -224,11 +162,10 @@ func (s *shrinker) lowerFrom(some, with []digits) bool {
 		group := slices.Clone(with)
 		most := sizes[i]
 		for _, d := range with {
-			v, _ := d.value()
-			most = min(most, v)
+			most = min(most, s.value(d))
 		}
 		for _, d := range some {
-			if v, ok := d.value(); ok && v >= sizes[i] {
+			if s.value(d) >= sizes[i] {
 				group = append(group, d)
 			}
 		}
@@ -239,96 +176,47 @@ func (s *shrinker) lowerFrom(some, with []digits) bool {
 	return smaller
 }
 
-// parsed gives the tree of the schedule, its text and the statement of each line.
-func (s *shrinker) parsed() (*dsl.Script, string, []*node) {
-	var lines []*node
-	text := s.doc.text(&lines)
-	script, _ := dsl.Parse(s.name, []byte(text))
-	return script, text, lines
+func (s *shrinker) parsed() *dsl.Script {
+	script, _ := dsl.Parse(s.name, []byte(s.doc.Text))
+	return script
 }
 
 // ticks lists the numbers that are ticks of the run and stand in a line as such.
-func (s *shrinker) ticks() []digits {
-	script, text, lines := s.parsed()
-	var all []digits
-	for _, p := range numbers.Of(script.Steps) {
-		num, plain := (*p.Expr).(*dsl.Num)
-		if !plain || !p.Absolute() {
-			continue
-		}
-		n := lines[num.At.Start.Line-1]
-		column := num.At.Start.Offset - (strings.LastIndexByte(text[:num.At.Start.Offset], '\n') + 1)
-		if n == nil {
-			continue
-		}
-		if i := slices.IndexFunc(tokens(n.head), func(t token) bool { return t.lo == column }); i >= 0 {
-			all = append(all, digits{n, i})
+func (s *shrinker) ticks() []literal {
+	var all []literal
+	for _, p := range numbers.Of(s.parsed().Steps) {
+		if num, plain := (*p.Expr).(*dsl.Num); plain && p.Absolute() {
+			statement, token := s.doc.Find(num.At.Start.Offset)
+			all = append(all, literal{statement, token})
 		}
 	}
 	return all
-}
-
-// edit is a stretch of the text that becomes another.
-type edit struct {
-	lo, hi int
-	text   string
-}
-
-// change does edits, which do not overlap, if the laws stay broken.
-func (s *shrinker) change(text string, edits []edit) bool {
-	slices.SortFunc(edits, func(a, b edit) int { return a.lo - b.lo })
-	var b strings.Builder
-	at := 0
-	for _, e := range edits {
-		b.WriteString(text[at:e.lo])
-		b.WriteString(e.text)
-		at = e.hi
-	}
-	text = b.String() + text[at:]
-	if !s.breaks(text) {
-		return false
-	}
-	formatted, ds := dsl.Format([]byte(text), s.name)
-	if ds.HasErrors() {
-		return false
-	}
-	d := read(string(formatted))
-	s.doc = d
-	s.seen[d.text(nil)] = true
-	return true
 }
 
 // writeLetsOut puts what a let is in the place of its name, and takes the let out.
 func (s *shrinker) writeLetsOut() bool {
 	smaller := false
 	for i := 0; !s.short; {
-		script, text, lines := s.parsed()
+		script := s.parsed()
 		if i >= len(script.Lets) {
 			break
 		}
 		l := script.Lets[i]
 		at := l.Expr.Span()
-		value := text[at.Start.Offset:at.End.Offset]
+		value := s.doc.Text[at.Start.Offset:at.End.Offset]
 		if _, plain := l.Expr.(*dsl.Num); !plain {
 			value = "(" + value + ")"
 		}
-		end := l.Span.Start.Offset + strings.IndexByte(text[l.Span.Start.Offset:]+"\n", '\n')
-		from := l.Span.Start.Offset
-		if n := lines[l.Span.Start.Line-1]; n != nil { // what is said about it goes with it
-			from -= len(strings.Join(n.above, "\n")) + min(1, len(n.above))
-		}
-		edits := []edit{{from, end, ""}}
+		n := s.doc.At(l.Span.Start.Offset)
+		edits := append(uncomment(s.doc, n), edit.Tokens(n.Tokens, ""))
 		for _, e := range formulas(script) {
-			if e == l.Expr {
-				continue
-			}
 			numbers.Refs(e, func(r *dsl.Ref) {
 				if r.Name == l.Name && !r.Setting {
-					edits = append(edits, edit{r.At.Start.Offset, r.At.End.Offset, value})
+					edits = append(edits, edit.Replace(r.At, value))
 				}
 			})
 		}
-		if s.change(text, edits) {
+		if s.try(edits...) {
 			smaller = true
 		} else {
 			i++
@@ -354,7 +242,7 @@ func formulas(script *dsl.Script) []dsl.Expr {
 
 // evaluate puts numbers in the place of formulas.
 func (s *shrinker) evaluate() bool {
-	script, text, _ := s.parsed()
+	script := s.parsed()
 	u, _ := compile.Compile(script, nil)
 	if u == nil || len(u.Plans) != 1 {
 		return false
@@ -364,7 +252,7 @@ func (s *shrinker) evaluate() bool {
 	if prog == nil {
 		return false
 	}
-	var edits []edit
+	var edits []edit.Edit
 	put := func(e dsl.Expr, v int64) {
 		switch e := e.(type) {
 		case *dsl.Num:
@@ -374,9 +262,7 @@ func (s *shrinker) evaluate() bool {
 				return
 			}
 		}
-		at := e.Span()
-		lo, hi := grow(text, at.Start.Offset, at.End.Offset)
-		edits = append(edits, edit{lo, hi, strconv.FormatInt(v, 10)})
+		edits = append(edits, s.doc.SetNumber(e.Span(), v))
 	}
 	steps := map[int32]*engine.Step{}
 	for i := range prog.Steps {
@@ -394,13 +280,5 @@ func (s *shrinker) evaluate() bool {
 			}
 		}
 	}
-	return len(edits) > 0 && s.change(text, edits)
-}
-
-// grow takes the parentheses around a stretch into it.
-func grow(text string, lo, hi int) (int, int) {
-	for lo > 0 && hi < len(text) && text[lo-1] == '(' && text[hi] == ')' {
-		lo, hi = lo-1, hi+1
-	}
-	return lo, hi
+	return len(edits) > 0 && s.try(edits...)
 }

@@ -2,16 +2,15 @@ package shrink
 
 import (
 	"slices"
-	"strconv"
 
+	"dlock/internal/source/edit"
 	"dlock/internal/source/numbers"
 )
 
 // rescale divides all times by one factor, the largest that keeps the laws broken. Times that are tied by a ratio, such as a ttl and the
 // period of its watchdog, would otherwise come down from milliseconds a few ticks at a time.
 func (s *shrinker) rescale() bool {
-	script, text, _ := s.parsed()
-	times := numbers.TimeLiterals(script)
+	times := numbers.TimeLiterals(s.parsed())
 	var largest int64
 	for _, n := range times {
 		largest = max(largest, n.Value)
@@ -26,13 +25,13 @@ func (s *shrinker) rescale() bool {
 	for _, factor := range slices.Backward(factors) {
 		// Rounding up keeps 30001 after 30000; rounding down keeps 29999 before it.
 		for _, bias := range [...]int64{factor - 1, 0} {
-			edits := make([]edit, len(times))
+			edits := make([]edit.Edit, len(times))
 			for i, n := range times {
 				scaled := max((n.Value+bias)/factor, min(n.Value, 1))
-				edits[i] = edit{n.At.Start.Offset, n.At.End.Offset, strconv.FormatInt(scaled, 10)}
+				edits[i] = edit.Replace(n.At, edit.Number(scaled))
 			}
-			if s.change(text, edits) {
-				each(s.doc.list, (*node).changed)
+			if s.try(edits...) {
+				s.doc = s.doc.With(outdated(s.doc, s.doc.All...)...)
 				return true
 			}
 			if s.short {

@@ -8,13 +8,13 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"dlock/audit"
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/sim/rerun"
+	"dlock/internal/source/edit"
 	"dlock/internal/source/numbers"
 )
 
@@ -74,7 +74,7 @@ type shrinker struct {
 	name  string
 	keep  []audit.Law
 	rule  Rule
-	doc   *doc
+	doc   *edit.Doc
 	seen  map[string]bool
 	most  int
 	tried int
@@ -99,7 +99,7 @@ func Shrink(ctx context.Context, name string, text []byte, o Options) (*Result, 
 	if ds.HasErrors() {
 		return nil, &ScriptError{ds}
 	}
-	none := &UnbrokenError{}
+	doc, none := attachComments(edit.Read(string(formatted))), &UnbrokenError{}
 	for _, b := range numbers.Blocks(script, o.Run) {
 		run := ""
 		if b != nil {
@@ -108,9 +108,12 @@ func Shrink(ctx context.Context, name string, text []byte, o Options) (*Result, 
 		if u, ds := compile.Compile(numbers.Alone(script, b, o.Over)); u == nil {
 			return nil, &ScriptError{ds} // found here, the places of faults are those of the file
 		}
-		s := &shrinker{ctx: ctx, name: name, keep: o.Keep, seen: map[string]bool{}, most: cmp.Or(o.most, MaxCandidates), progress: o.Progress, doc: read(string(formatted))}
-		s.doc.take(script, b, o.Over)
-		rec, rep, ds := judge(name, s.doc.text(nil))
+		s := &shrinker{ctx: ctx, name: name, keep: o.Keep, seen: map[string]bool{}, most: cmp.Or(o.most, MaxCandidates), progress: o.Progress}
+		s.doc = isolate(doc, slices.Index(script.Blocks, b))
+		for _, over := range o.Over {
+			s.doc = override(s.doc, over)
+		}
+		rec, rep, ds := judge(name, s.doc.Text)
 		switch {
 		case rec == nil:
 			return nil, &ScriptError{ds}
@@ -124,9 +127,9 @@ func Shrink(ctx context.Context, name string, text []byte, o Options) (*Result, 
 		if !o.Bare {
 			s.rule = ruleOf(rec, rep, o.Keep)
 		}
-		r := &Result{Run: run, Before: counted(s.doc.list), Rule: s.rule}
+		r := &Result{Run: run, Before: len(s.statements()), Rule: s.rule}
 		s.minimise()
-		r.Text, r.After, r.Tried, r.Short = s.finish(ctx), counted(s.doc.list), s.tried, s.short
+		r.Text, r.After, r.Tried, r.Short = s.finish(ctx), len(s.statements()), s.tried, s.short
 		return r, nil
 	}
 	return nil, none
@@ -140,17 +143,6 @@ func (e *ScriptError) Error() string {
 		return "the schedule has errors"
 	}
 	return e.Diagnostics[0].Summary
-}
-
-// counted counts the statements that are of the schedule.
-func counted(list []*node) int {
-	n := statements(list)
-	for _, s := range list {
-		if s.word(0) == "scenario" {
-			n--
-		}
-	}
-	return n
 }
 
 // judge runs a text that is one run. Without a record the text makes no sense, and the diagnostics say why.
@@ -175,9 +167,20 @@ func missed(rep *audit.Report, keep []audit.Law) []audit.Law {
 	return slices.DeleteFunc(slices.Clone(keep), func(l audit.Law) bool { return rep.Counts[l] > 0 })
 }
 
-// holds tells whether the schedule as it stands still breaks the laws. No candidate is tried twice.
-func (s *shrinker) holds() bool { return !s.short && s.breaks(s.doc.text(nil)) }
+// try makes edits if the laws stay broken.
+func (s *shrinker) try(edits ...edit.Edit) bool {
+	if s.short {
+		return false
+	}
+	text := edit.Apply(s.doc.Text, edits...)
+	if !s.breaks(text) {
+		return false
+	}
+	s.doc = edit.Read(text)
+	return true
+}
 
+// breaks reports whether a candidate still breaks the laws. None is run twice.
 func (s *shrinker) breaks(text string) bool {
 	if known, ok := s.seen[text]; ok {
 		return known
@@ -214,7 +217,7 @@ func (s *shrinker) breaks(text string) bool {
 
 // minimise goes on until nothing can be made smaller by any of the passes.
 func (s *shrinker) minimise() {
-	s.seen[s.doc.text(nil)] = true
+	s.seen[s.doc.Text] = true
 	for again := true; again && !s.short; {
 		again = false
 		for _, pass := range [...]func() bool{s.dropStatements, s.dropWords, s.rescale, s.lowerNumbers, s.writeLetsOut, s.evaluate} {
@@ -223,89 +226,4 @@ func (s *shrinker) minimise() {
 			}
 		}
 	}
-}
-
-// take makes a run the whole schedule: its lines stand where its block stood, what it overrides goes, other blocks and
-// all claims go, and the overrides from outside are written in.
-func (d *doc) take(script *dsl.Script, run *dsl.Block, over []compile.Override) {
-	var body []*node
-	var list []*node
-	block := 0
-	for _, n := range d.list {
-		switch n.word(0) {
-		case "run", "sweep", "explore":
-			if script.Blocks[block] == run {
-				body = slices.DeleteFunc(n.parts[0].list, notSchedule)
-				list = append(list, body...)
-			}
-			block++
-		case "expect", "ask":
-		default:
-			list = append(list, n)
-		}
-	}
-	d.list = slices.DeleteFunc(list, func(n *node) bool {
-		name := n.name()
-		return name != "" && !slices.Contains(body, n) && slices.ContainsFunc(body, func(o *node) bool { return o.name() == name })
-	})
-	for _, o := range over {
-		d.override(script, o)
-	}
-}
-
-// notSchedule tells what of a block is about its runs and not in them.
-func notSchedule(n *node) bool {
-	w := n.word(0)
-	return w == "expect" || w == "ask" || w == "where" || w == "ties"
-}
-
-// name returns what a statement defines: "let NAME", the name of a setting, or "". A let may be called as a setting is.
-func (n *node) name() string {
-	switch w := n.word(0); {
-	case w == "let":
-		return "let " + n.word(1)
-	case slices.Contains(dsl.SettingNames(), w):
-		return w
-	}
-	return ""
-}
-
-func (d *doc) override(script *dsl.Script, o compile.Override) {
-	shadowed := slices.ContainsFunc(d.list, func(n *node) bool { return (n.word(0) == "let" || n.word(0) == "maybe") && n.word(1) == o.Name })
-	setting := !shadowed && slices.Contains(dsl.SettingNames(), o.Name)
-	value := o.Value
-	if o.Name == "initial" {
-		value = quoted(value)
-	}
-	name, line := o.Name, o.Name+" "+value
-	if !setting {
-		name, line = "let "+o.Name, "let "+o.Name+" = "+value
-	}
-	for i, n := range d.list {
-		if n.name() == name {
-			n.head = line
-			n.changed()
-			return
-		}
-		if n.word(0) == "maybe" && n.word(1) == o.Name {
-			if value == "0" {
-				d.list = slices.Delete(d.list, i, i+1)
-			} else {
-				n.head = n.head[tokens(n.head)[2].lo:]
-			}
-			return
-		}
-	}
-	if setting {
-		at := 0
-		if script.Title != "" {
-			at = slices.IndexFunc(d.list, func(n *node) bool { return n.word(0) == "scenario" }) + 1
-		}
-		d.list = slices.Insert(d.list, at, &node{blank: true, head: line})
-	}
-}
-
-// quoted writes a text as the language does.
-func quoted(s string) string {
-	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`, "\t", `\t`).Replace(s) + `"`
 }

@@ -17,6 +17,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
+	"dlock/internal/source/edit"
 	"dlock/internal/study"
 	"dlock/internal/testutil/effort"
 	"dlock/internal/testutil/randprog"
@@ -453,7 +454,7 @@ func TestInterruptedShrink(t *testing.T) {
 	}
 }
 
-func TestReadAndWriteKeepTheText(t *testing.T) {
+func TestAttachCommentsRemovesOnlyTheHeader(t *testing.T) {
 	files, err := filepath.Glob(filepath.Join("..", "..", "..", "scenarios", "*.dlk"))
 	if err != nil || len(files) == 0 {
 		t.Fatal("no scenarios", err)
@@ -467,7 +468,8 @@ func TestReadAndWriteKeepTheText(t *testing.T) {
 		if ds.HasErrors() {
 			t.Fatal(name)
 		}
-		got, ds := dsl.Format([]byte(read(string(want)).text(nil)), name)
+		got, ds := dsl.Format([]byte(attachComments(edit.Read(string(want))).Text), name)
+		want = regexp.MustCompile(`^(#.*\n)*\n?`).ReplaceAll(want, nil)
 		if ds.HasErrors() || !bytes.Equal(got, want) {
 			t.Errorf("%s: got\n%s\nwant\n%s", name, got, want)
 		}
@@ -483,10 +485,10 @@ func FuzzRead(f *testing.F) {
 		if ds.HasErrors() {
 			return
 		}
-		d := read(string(want))
-		got, ds := dsl.Format([]byte(d.text(nil)), "t.dlk")
+		d := attachComments(edit.Read(string(want)))
+		got, ds := dsl.Format([]byte(d.Text), "t.dlk")
 		if ds.HasErrors() {
-			t.Fatalf("what was read makes no sense:\n%s", d.text(nil))
+			t.Fatalf("what was read makes no sense:\n%s", d.Text)
 		}
 		if one, two := bare(string(want)), bare(string(got)); one != two {
 			t.Fatalf("got\n%s\nwant\n%s", two, one)
@@ -498,8 +500,8 @@ func FuzzRead(f *testing.F) {
 func bare(text string) string {
 	var b strings.Builder
 	for line := range strings.Lines(text) {
-		if words, _ := cutComment(strings.TrimSpace(line)); words != "" {
-			b.WriteString(strings.Join(strings.Fields(words), " ") + "\n")
+		if t := slices.DeleteFunc(dsl.Tokens(line), func(t dsl.Token) bool { return t.Text[0] == '#' }); len(t) > 0 {
+			b.WriteString(strings.Join(strings.Fields(line[:edit.Tokens(t, "").Hi]), " ") + "\n")
 		}
 	}
 	return b.String()

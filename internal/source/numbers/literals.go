@@ -6,12 +6,12 @@ import "dlock/dsl"
 // refer to. Factors and divisors are left out, so scaling the literals scales the times.
 func TimeLiterals(script *dsl.Script) []*dsl.Num {
 	c := literals{lets: map[string][]dsl.Expr{}}
-	for _, b := range Bodies(script) {
+	for _, b := range script.Bodies() {
 		for _, l := range b.Lets {
 			c.lets[l.Name] = append(c.lets[l.Name], l.Expr)
 		}
 	}
-	for _, b := range Bodies(script) {
+	for _, b := range script.Bodies() {
 		for _, p := range Of(b.Steps) {
 			if p.Kind.IsTime() {
 				c.visit(*p.Expr)

@@ -25,11 +25,8 @@ func (p *Place) Absolute() bool { return fields[p.Kind].measure == instant && !p
 // Of lists the numbers of steps and of what hangs on them, in the order of the file.
 func Of(steps []*dsl.Step) []Place {
 	var all []Place
-	for _, s := range steps {
+	for s := range dsl.WalkSteps(steps...) {
 		all = append(all, step(s)...)
-		for _, o := range s.Outcomes {
-			all = append(all, Of(o.Steps)...)
-		}
 	}
 	return all
 }
@@ -85,12 +82,10 @@ func Blocks(script *dsl.Script, name string) []*dsl.Block {
 func Alone(script *dsl.Script, b *dsl.Block, over []compile.Override) (*dsl.Script, []compile.Override) {
 	alone := *script
 	alone.Expects, alone.Asks, alone.Blocks = nil, nil, nil
-	bodies := []*dsl.Body{&alone.Body}
 	if b != nil {
 		run := *b
 		run.Kind, run.Expects, run.Asks, run.Ties, run.Where = dsl.RunBlock, nil, nil, false, nil
 		alone.Blocks = []*dsl.Block{&run}
-		bodies = append(bodies, &run.Body)
 	}
 	others := map[string]bool{} // lets of other blocks
 	for _, o := range script.Blocks {
@@ -98,7 +93,7 @@ func Alone(script *dsl.Script, b *dsl.Block, over []compile.Override) (*dsl.Scri
 			others[l.Name] = true
 		}
 	}
-	for _, body := range bodies {
+	for _, body := range alone.Bodies() {
 		for _, l := range body.Lets {
 			delete(others, l.Name)
 		}
@@ -108,19 +103,13 @@ func Alone(script *dsl.Script, b *dsl.Block, over []compile.Override) (*dsl.Scri
 
 // Refs calls f with every name in a formula.
 func Refs(e dsl.Expr, f func(*dsl.Ref)) {
-	switch e := e.(type) {
-	case *dsl.Ref:
-		f(e)
-	case *dsl.Unary:
-		Refs(e.X, f)
-	case *dsl.Binary:
-		Refs(e.X, f)
-		Refs(e.Y, f)
-	case *dsl.Call:
-		for _, a := range e.Args {
-			Refs(a, f)
+	dsl.WalkExpr(e, func(e dsl.Expr) bool {
+		if r, ok := e.(*dsl.Ref); ok {
+			f(r)
 		}
-	}
+		_, hole := e.(*dsl.Any)
+		return !hole
+	})
 }
 
 // Value gives what the number is in the step and the messages that the line was compiled to.
@@ -131,19 +120,10 @@ func (p *Place) Value(s *engine.Step, messages []engine.Message) engine.Tick {
 	return messages[int(s.Messages.Lo)+p.Message].At
 }
 
-// Bodies returns the top level of a script and the bodies of its blocks.
-func Bodies(script *dsl.Script) []*dsl.Body {
-	all := []*dsl.Body{&script.Body}
-	for _, b := range script.Blocks {
-		all = append(all, &b.Body)
-	}
-	return all
-}
-
 // Settings returns the settings that have a numeric value: those of the top level, of blocks and of named locks.
 func Settings(script *dsl.Script) []*dsl.Setting {
 	var all []*dsl.Setting
-	for _, b := range Bodies(script) {
+	for _, b := range script.Bodies() {
 		all = append(all, b.Settings...)
 	}
 	for _, l := range script.Locks {

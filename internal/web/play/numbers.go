@@ -21,7 +21,7 @@ type Number struct {
 // the file.
 func numbersOf(s *dsl.Script) []Number {
 	var named, others []Number
-	for _, b := range numbers.Bodies(s) {
+	for _, b := range s.Bodies() {
 		for _, l := range b.Lets {
 			named = add(named, l.Name, l.Expr)
 		}
