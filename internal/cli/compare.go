@@ -95,9 +95,7 @@ func (a *app) compare(ctx context.Context, s *source, configurations []string, r
 			return err
 		}
 		r := got.Items[0].Run
-		if r.Inconclusive() {
-			a.fail(failf(inconclusive, "%s: a limit was reached at tick %d; what comes after is not known", text, r.Record.Last))
-		}
+		a.unfinished(text, study.Item{Run: r})
 		runs = append(runs, r)
 		file.Items = append(file.Items, study.Item{Run: r})
 	}

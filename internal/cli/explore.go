@@ -140,7 +140,7 @@ func (a *app) explore(cmd *cobra.Command, args []string, f exploreFlags) error {
 			x.refuse(a.refused())
 		case len(x.files) > shown:
 			sum.files++
-			if anyFails(x.files[shown]) {
+			if x.files[shown].Failed() {
 				sum.failed++
 			}
 		}

@@ -75,9 +75,7 @@ func onlyOne(file *study.File) (*study.Run, error) {
 }
 
 func (a *app) export(file *study.File, r *study.Run, to string) error {
-	if r.Inconclusive() {
-		a.fail(failf(inconclusive, "%s: a limit was reached at tick %d; what comes after is not known", display.Block(file.Script.File, r.Name), r.Record.Last))
-	}
+	a.unfinished(display.Block(file.Script.File, r.Name), study.Item{Run: r})
 	title := export.Title(file, r)
 	switch to {
 	case "mermaid":

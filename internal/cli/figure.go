@@ -76,9 +76,7 @@ func (a *app) figure(file *study.File, source []byte, at int64, out string) erro
 		if it.Run == nil {
 			continue
 		}
-		if it.Run.Inconclusive() {
-			a.fail(failf(inconclusive, "%s: a limit was reached at tick %d; what comes after is not known", display.Block(file.Script.File, it.Run.Name), it.Run.Record.Last))
-		}
+		a.unfinished(display.Block(file.Script.File, it.Run.Name), it)
 		for _, s := range run.Scenes(it.Run) {
 			if at >= 0 {
 				s = s.Until(at)

@@ -110,7 +110,7 @@ func (a *app) run(ctx context.Context, found []input, over []compile.Override, r
 			a.fail(err)
 			continue
 		}
-		if anyFails(file) {
+		if file.Failed() {
 			sum.failed++
 		}
 		a.judge(s.name, file, strict)
@@ -154,13 +154,6 @@ func (t tally) String() string {
 	return s
 }
 
-// anyFails tells whether a claim of a file fails or is vacuous.
-func anyFails(file *study.File) bool {
-	return slices.ContainsFunc(file.Items, func(it study.Item) bool {
-		return it.Run != nil && it.Run.Failed() || it.Sweep != nil && it.Sweep.Failed() || it.Explore != nil && it.Explore.Failed()
-	})
-}
-
 // study runs what a script says; nil if it has errors. Running it is what finds the errors of single cells.
 func (a *app) study(ctx context.Context, s *source, over []compile.Override, only []string) (*study.File, error) {
 	return a.studyWith(ctx, s, over, study.Options{Runs: only, RunsOnly: true})
@@ -186,27 +179,21 @@ func (a *app) studyWith(ctx context.Context, s *source, over []compile.Override,
 	return file, err
 }
 
-// judge notes how a file's runs ended.
+// judge sets the exit code from the blocks of a file.
 func (a *app) judge(name string, file *study.File, strict bool) {
 	for _, it := range file.Items {
-		switch r, s := it.Run, it.Sweep; {
-		case r != nil && r.Inconclusive():
-			a.fail(failf(inconclusive, "%s: a limit was reached at tick %d; what comes after is not known", display.Block(name, r.Name), r.Record.Last))
-		case r != nil && (r.Failed() || strict && !r.Audit.Clean()):
+		s := it.Status()
+		a.unfinished(display.Block(name, s.Name), it)
+		if s.Failed || strict && s.Unsafe {
 			a.end(refuted)
-		case s != nil && s.Inconclusive():
-			a.fail(failf(inconclusive, "%s: a limit was reached in %d of %d cells; what comes after is not known", display.Block(name, s.Name), s.Limited, s.Cells))
-		case s != nil && (s.Failed() || strict && s.Clean < s.Cells):
-			a.end(refuted)
-		case it.Explore != nil:
-			e := it.Explore
-			if e.Failed() {
-				a.end(refuted)
-			}
-			if e.Inconclusive() {
-				a.fail(failf(inconclusive, "%s: %s", display.Block(name, e.Name), family.NotAll(e)))
-			}
 		}
+	}
+}
+
+// unfinished reports a block if it stopped early.
+func (a *app) unfinished(label string, it study.Item) {
+	if it.Status().Inconclusive {
+		a.fail(failf(inconclusive, "%s: %s", label, family.Unfinished(it)))
 	}
 }
 

@@ -111,10 +111,7 @@ func (a *app) explain(ctx context.Context, file *study.File, laws []audit.Law, a
 		if it.Run == nil {
 			continue
 		}
-		if it.Run.Inconclusive() {
-			a.fail(failf(inconclusive, "%s: a limit was reached at tick %d; what comes after is not known",
-				display.Block(file.Script.File, it.Run.Name), it.Run.Record.Last))
-		}
+		a.unfinished(display.Block(file.Script.File, it.Run.Name), it)
 		if it.Run.Failed() {
 			a.end(refuted)
 		}

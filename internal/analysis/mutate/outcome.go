@@ -44,13 +44,14 @@ type cell struct {
 }
 
 func outcomeOf(it *study.Item) outcome {
+	limited := it.Status().Inconclusive
 	switch {
 	case it.Run != nil:
 		r := it.Run
-		return outcome{limited: r.Inconclusive(), cells: []cell{{final: r.Record.FinalText(), counts: r.Audit.Counts}}}
+		return outcome{limited: limited, cells: []cell{{final: r.Record.FinalText(), counts: r.Audit.Counts}}}
 	case it.Sweep != nil:
 		s := it.Sweep
-		o := outcome{limited: s.Inconclusive() || s.Kept == nil, cells: make([]cell, len(s.Kept))}
+		o := outcome{limited: limited || s.Kept == nil, cells: make([]cell, len(s.Kept))}
 		for i := range s.Kept {
 			c := &s.Kept[i]
 			o.cells[i] = cell{final: c.Final, counts: c.Counts}
@@ -63,7 +64,7 @@ func outcomeOf(it *study.Item) outcome {
 		}
 		return o
 	case it.Explore != nil:
-		return outcome{limited: it.Explore.Inconclusive(), family: it.Explore}
+		return outcome{limited: limited, family: it.Explore}
 	}
 	return outcome{limited: true}
 }
