@@ -95,39 +95,24 @@ func theRun(s *source, name string, over []compile.Override) ([]string, error) {
 	}
 	b := blockNamed(s.script, name)
 	if b == nil {
-		return nil, noRun(name, blockNames(s.script, dsl.RunBlock, dsl.ExploreBlock, dsl.SweepBlock))
+		return nil, noRun(name, runNames(s.script))
 	}
 	return []string{name}, oneCell(b, over)
 }
 
-// onlyRun checks the overrides, and the name of a run, of a command that knows runs alone.
+// onlyRun checks the overrides and the run name of a command about single runs. Without a name it takes the runs, or if there
+// are none the families, which overrides may close.
 func onlyRun(s *source, over []compile.Override, run string) error {
-	if run == "" {
-		return override.Check(s.script, s.text, over, runsElseFamilies(s.script))
-	}
-	b := blockNamed(s.script, run)
-	if b == nil {
-		return noRun(run, blockNames(s.script, dsl.RunBlock, dsl.ExploreBlock, dsl.SweepBlock))
-	}
-	if err := oneCell(b, over); err != nil {
+	blocks, err := theRun(s, run, over)
+	if err != nil {
 		return err
 	}
-	return override.Check(s.script, s.text, over, []string{run})
-}
-
-// runsElseFamilies lists the blocks that a command which knows runs alone takes when none is named: the runs, or without any the
-// families, which overrides may close.
-func runsElseFamilies(s *dsl.Script) []string {
-	var runs []string
-	for _, b := range s.Blocks {
-		if b.Kind == dsl.RunBlock {
-			runs = append(runs, b.Name)
+	if run == "" {
+		if blocks = blockNames(s.script, dsl.RunBlock); blocks == nil {
+			blocks = blockNames(s.script, dsl.ExploreBlock)
 		}
 	}
-	if len(runs) > 0 {
-		return runs
-	}
-	return familyNames(s, "")
+	return override.Check(s.script, s.text, over, blocks)
 }
 
 // familyNames lists the explore blocks of a script, or the one that is asked for.
@@ -135,22 +120,12 @@ func familyNames(s *dsl.Script, run string) []string {
 	if run != "" {
 		return []string{run}
 	}
-	var names []string
-	for _, b := range s.Blocks {
-		if b.Kind == dsl.ExploreBlock {
-			names = append(names, b.Name)
-		}
-	}
-	return names
+	return blockNames(s, dsl.ExploreBlock)
 }
 
 // runNames lists the runs and sweeps of a script.
 func runNames(s *dsl.Script) []string {
-	var names []string
-	for _, b := range s.Blocks {
-		names = append(names, b.Name)
-	}
-	return names
+	return blockNames(s, dsl.RunBlock, dsl.SweepBlock, dsl.ExploreBlock)
 }
 
 func noRun(run string, known []string) error {

@@ -121,8 +121,7 @@ func (a *app) fix(found []input) error {
 		if err := a.write([]disk.File{{Path: in.name, Text: fixed}}, nil); err != nil {
 			return err
 		}
-		a.flush()
-		fmt.Fprintf(a.err, "fixed %s in %s\n", count(all, "word"), display.Path(in.name))
+		a.eprintf("fixed %s in %s\n", count(all, "word"), display.Path(in.name))
 	}
 	return nil
 }

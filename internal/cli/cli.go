@@ -166,8 +166,7 @@ func (a *app) fail(err error) {
 	default:
 		a.end(unusable)
 	}
-	a.flush()
-	fmt.Fprintf(a.err, "dlock: %s\n", display.Text(message(err)))
+	a.eprintf("dlock: %s\n", display.Text(message(err)))
 }
 
 // message words an error; one of the operating system's is said shortly.
@@ -182,8 +181,7 @@ func message(err error) string {
 // blame reports a panic.
 func (a *app) blame(fault any, stack []byte) {
 	a.end(broken)
-	a.flush()
-	fmt.Fprintf(a.err, "dlock: a fault of dlock's own, not of your script: %s\n"+
+	a.eprintf("dlock: a fault of dlock's own, not of your script: %s\n"+
 		"Please report it together with the script and this command line.\n\n%s", display.Text(fmt.Sprint(fault)), stack)
 }
 
@@ -210,3 +208,9 @@ func (s *sink) Write(p []byte) (int, error) {
 
 // printf writes to standard output.
 func (a *app) printf(format string, args ...any) { fmt.Fprintf(a.buffered, format, args...) }
+
+// eprintf writes to standard error, after any pending output.
+func (a *app) eprintf(format string, args ...any) {
+	a.flush()
+	fmt.Fprintf(a.err, format, args...)
+}

@@ -112,17 +112,7 @@ func (a *app) compare(ctx context.Context, s *source, configurations []string, r
 // baseRun is the run that configurations are about: the named one, else the first, else the first explore block, which a
 // configuration may close; "" for a file without either.
 func baseRun(s *dsl.Script, run string) (string, error) {
-	var names, families []string
-	for _, b := range s.Blocks {
-		switch b.Kind {
-		case dsl.RunBlock:
-			names = append(names, b.Name)
-		case dsl.ExploreBlock:
-			families = append(families, b.Name)
-		case dsl.SweepBlock:
-		}
-	}
-	names = append(names, families...)
+	names := append(blockNames(s, dsl.RunBlock), blockNames(s, dsl.ExploreBlock)...)
 	switch {
 	case run != "" && !slices.Contains(names, run):
 		return "", notTaken(s, run, dsl.RunBlock, dsl.ExploreBlock)
@@ -155,22 +145,14 @@ func besideAsIs(s *dsl.Script, base, text string) ([]string, error) {
 
 // configuration reads "fencing=off,servers=3", "fenced", "fenced,stall=3" or "as-is".
 func configuration(s *dsl.Script, base, text string) (only []string, over []compile.Override, err error) {
-	var names, sweeps []string
-	for _, b := range s.Blocks {
-		if b.Kind == dsl.SweepBlock {
-			sweeps = append(sweeps, b.Name)
-		} else {
-			names = append(names, b.Name)
-		}
-	}
-	parts := override.Split(text, slices.Concat(names, sweeps))
+	names := blockNames(s, dsl.RunBlock, dsl.ExploreBlock)
+	parts := override.Split(text, runNames(s))
 	if text == override.AsIs && !slices.Contains(names, override.AsIs) {
 		parts = nil
 	}
 	for i, part := range parts {
 		if i == 0 && (slices.Contains(names, part) || !strings.Contains(part, "=")) {
-			switch {
-			case !slices.Contains(names, part):
+			if !slices.Contains(names, part) {
 				return nil, nil, notTaken(s, part, dsl.RunBlock, dsl.ExploreBlock)
 			}
 			base = part

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"dlock/dsl"
+	"dlock/internal/report/words"
 	"dlock/internal/scripttest/golden"
 	"dlock/internal/study/override"
 )
@@ -114,9 +115,6 @@ func scriptWords(args []string, words func(*dsl.Script) []string) []string {
 	return slices.Compact(all)
 }
 
-// completeAxes offers "NAME=" for --over.
-func completeAxes(cmd *cobra.Command) { completeSet(cmd, "over") }
-
 func (a *app) completionCommand() *cobra.Command {
 	shells := []string{"bash", "zsh", "fish", "powershell"}
 	return &cobra.Command{
@@ -126,7 +124,7 @@ func (a *app) completionCommand() *cobra.Command {
 dlock completion fish > dlock.fish`,
 		Long: fmt.Sprintf(`SHELL is %s. The first example is for the shell that is open; to have it in each new one, put the line into
 ~/.bashrc. With zsh, put the same line with zsh in it into ~/.zshrc, after compinit. With fish, write the script to
-~/.config/fish/completions/dlock.fish.`, either(shells)),
+~/.config/fish/completions/dlock.fish.`, words.List(shells, "or")),
 		ValidArgs: shells,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 1 {
@@ -141,7 +139,7 @@ dlock completion fish > dlock.fish`,
 					return root.GenPowerShellCompletionWithDesc(a.buffered)
 				}
 			}
-			return errors.New("dlock completion needs a shell: " + either(shells))
+			return errors.New("dlock completion needs a shell: " + words.List(shells, "or"))
 		},
 	}
 }

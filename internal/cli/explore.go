@@ -12,7 +12,6 @@ import (
 
 	"dlock/audit"
 	"dlock/dsl"
-	"dlock/dsl/compile"
 	"dlock/internal/report/family"
 	"dlock/internal/source/display"
 	"dlock/internal/study"
@@ -73,7 +72,6 @@ interrupt, --first, missing parts) and no claim has failed so far.`,
 // exploration is what the flags come to.
 type exploration struct {
 	exploreFlags
-	list    []compile.Override
 	split   []string
 	laws    []audit.Law
 	opts    study.Options
@@ -89,9 +87,6 @@ func (a *app) explore(cmd *cobra.Command, args []string, f exploreFlags) error {
 	if err != nil {
 		return err
 	}
-	if f.export != "" {
-		return a.exportPromela(args, x)
-	}
 	found, err := a.someInputs(args)
 	if err != nil {
 		return err
@@ -99,14 +94,13 @@ func (a *app) explore(cmd *cobra.Command, args []string, f exploreFlags) error {
 	if len(found) == 0 {
 		return nil // what cannot be read has been told
 	}
+	if f.export != "" {
+		return a.exportPromela(found, x)
+	}
 	if len(found) > 1 && (f.shard != "" || f.merge != nil || f.resume != "" || f.checkpoint != "" || f.emit != "") {
 		return errors.New("--emit, --shard, --merge, --resume and --checkpoint are for one file at a time")
 	}
-	var scripts []string
-	for _, in := range found {
-		scripts = append(scripts, in.name)
-	}
-	if err := x.checkTargets(scripts); err != nil {
+	if err := x.checkTargets(inputNames(found)); err != nil {
 		return err
 	}
 	if err := x.read(); err != nil {
@@ -202,10 +196,10 @@ func (a *app) exploreFile(ctx context.Context, s *source, x *exploration) ([]str
 		x.other = otherKind(s.script, b)
 		return nil, nil
 	}
-	if err := override.Check(s.script, s.text, x.list, familyNames(s.script, x.run)); err != nil {
+	if err := override.Check(s.script, s.text, x.over.list, familyNames(s.script, x.run)); err != nil {
 		return nil, err
 	}
-	st, ds := study.Open(s.script, x.list, x.split...)
+	st, ds := study.Open(s.script, x.over.list, x.split...)
 	if !a.diagnose(s, ds) {
 		return nil, nil
 	}
@@ -240,9 +234,9 @@ func (a *app) exploreFile(ctx context.Context, s *source, x *exploration) ([]str
 		if x.checkpoint != "" {
 			opts.Checkpoint = saver.now
 		}
-		bar := a.watch(opts.Progressing)
+		stop := a.watch(opts.Progressing)
 		done, err := st.Do(ctx, opts)
-		bar.stop()
+		stop()
 		if err != nil {
 			return nil, err
 		}

@@ -71,11 +71,7 @@ func (a *app) emit(ctx context.Context, x *exploration) error {
 		return failf(refuted, "%s was not written: lines of a file cannot say in which order things happen within the ticks of the smallest "+
 			"member that breaks %s; --law names another law", display.Path(x.emit), x.wit.Law)
 	}
-	if err := a.write([]disk.File{{Path: x.emit, Text: []byte(x.wit.Source)}}, nil); err != nil {
-		return err
-	}
-	a.wrote(x.emit)
-	return nil
+	return a.output(x.emit, []byte(x.wit.Source))
 }
 
 // saver writes checkpoints.

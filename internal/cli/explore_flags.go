@@ -35,16 +35,9 @@ type exploreFlags struct {
 
 // usage checks the flags, and tells the scripts among the arguments from the parts behind --merge.
 func (x *exploration) usage(cmd *cobra.Command, args []string) (scripts []string, err error) {
-	if x.list, err = x.over.list(cmd); err != nil {
-		return nil, err
-	}
 	if cmd.Flags().Changed("law") {
-		for word := range strings.SplitSeq(x.law, ",") {
-			laws, err := lawsNamed(strings.TrimSpace(word))
-			if err != nil {
-				return nil, err
-			}
-			x.laws = append(x.laws, laws...)
+		if x.laws, err = parseLaws(strings.Split(x.law, ",")...); err != nil {
+			return nil, err
 		}
 	}
 	if cmd.Flags().Changed("split") {

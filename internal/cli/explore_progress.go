@@ -8,40 +8,23 @@ import (
 	"dlock/internal/study"
 )
 
-// watch shows on a terminal how far a search has come; elsewhere it shows nothing.
-type watch struct {
-	quit, gone chan struct{}
-}
-
-func (a *app) watch(p *study.Progress) *watch {
-	w := &watch{quit: make(chan struct{}), gone: make(chan struct{})}
-	if !isTerminal(a.errFile) {
-		close(w.gone)
-		return w
-	}
-	began := time.Now()
+// watch shows the progress of a search on a terminal until stop is called.
+func (a *app) watch(p *study.Progress) (stop func()) {
+	bar, began, quit := a.progress(""), time.Now(), make(chan struct{})
 	go func() {
-		defer close(w.gone)
-		tick := time.NewTicker(progressEvery)
-		defer tick.Stop()
-		shown := false
 		for {
 			select {
-			case <-w.quit:
-				if shown {
-					fmt.Fprint(a.err, "\r\x1b[K")
-				}
+			case <-quit:
 				return
-			case now := <-tick.C:
-				if now.Sub(began) < progressAfter {
-					continue
-				}
-				shown = true
-				fmt.Fprintf(a.err, "\r%s\x1b[K", searchProgress(p, now.Sub(began)))
+			case now := <-time.After(progressEvery):
+				bar.show(func() string { return searchProgress(p, now.Sub(began)) })
 			}
 		}
 	}()
-	return w
+	return func() {
+		quit <- struct{}{}
+		bar.stop()
+	}
 }
 
 // searchProgress says what is done, how fast it goes and how long it will still take.
@@ -74,10 +57,4 @@ func searchProgress(p *study.Progress, elapsed time.Duration) string {
 		return s + fmt.Sprintf(", about %s left", left.Round(time.Second))
 	}
 	return s + fmt.Sprintf(", %s so far", elapsed.Round(time.Second))
-}
-
-// stop clears the line.
-func (w *watch) stop() {
-	close(w.quit)
-	<-w.gone
 }

@@ -13,14 +13,7 @@ import (
 )
 
 // exportPromela writes the family of one explore block to standard output, as a model for Spin.
-func (a *app) exportPromela(args []string, x *exploration) error {
-	found, err := a.someInputs(args)
-	if err != nil {
-		return err
-	}
-	if len(found) == 0 {
-		return nil // what cannot be read has been told
-	}
+func (a *app) exportPromela(found []input, x *exploration) error {
 	if len(found) > 1 {
 		return errors.New("--export is for one file at a time")
 	}
@@ -28,10 +21,10 @@ func (a *app) exportPromela(args []string, x *exploration) error {
 	if s == nil {
 		return nil
 	}
-	if err := override.Check(s.script, s.text, x.list, familyNames(s.script, x.run)); err != nil {
+	if err := override.Check(s.script, s.text, x.over.list, familyNames(s.script, x.run)); err != nil {
 		return err
 	}
-	st, ds := study.Open(s.script, x.list)
+	st, ds := study.Open(s.script, x.over.list)
 	if !a.diagnose(s, ds) {
 		return nil
 	}
@@ -55,7 +48,7 @@ func (a *app) exportPromela(args []string, x *exploration) error {
 		title += ": " + name
 	}
 	var b strings.Builder
-	err = promela.Write(&b, promela.Family{Title: title, Holes: ps.Late, Slices: ps.N, Slice: ps.At, Label: ps.Label})
+	err := promela.Write(&b, promela.Family{Title: title, Holes: ps.Late, Slices: ps.N, Slice: ps.At, Label: ps.Label})
 	var un *promela.UnsupportedError
 	switch {
 	case errors.As(err, &un) && un.Line > 0:

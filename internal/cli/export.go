@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"dlock/internal/report/export"
+	"dlock/internal/report/words"
 	"dlock/internal/source/display"
 	"dlock/internal/study"
 )
@@ -27,17 +28,13 @@ a terminal with a marker for each tick: a player that stops at markers goes thro
 		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if to == "" {
-				return errors.New("dlock export needs --to " + either(formats))
-			}
-			list, err := over.list(cmd)
-			if err != nil {
-				return err
+				return errors.New("dlock export needs --to " + words.List(formats, "or"))
 			}
 			s, err := a.oneScript(args[0])
 			if err != nil || s == nil {
 				return err
 			}
-			file, err := a.singleRuns(cmd.Context(), s, name, list)
+			file, err := a.singleRuns(cmd.Context(), s, name, over.list)
 			if err != nil || file == nil {
 				return err
 			}
@@ -71,7 +68,7 @@ func onlyOne(file *study.File) (*study.Run, error) {
 	case 1:
 		return runs[0], nil
 	}
-	return nil, fmt.Errorf("%s has %d runs; choose one with --run: %s", display.Path(file.Script.File), len(runs), series(names))
+	return nil, fmt.Errorf("%s has %d runs; choose one with --run: %s", display.Path(file.Script.File), len(runs), words.List(names, "and"))
 }
 
 func (a *app) export(file *study.File, r *study.Run, to string) error {

@@ -9,7 +9,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"dlock/internal/disk"
 	"dlock/internal/report/page"
 	"dlock/internal/share"
 	"dlock/internal/share/link"
@@ -95,16 +94,8 @@ func (a *app) readHolder(arg string) (text, name string, err error) {
 // giveText hands a schedule over byte for byte. On a terminal it shows what it cannot print: a stranger's text could otherwise
 // move the cursor or change the title of the window.
 func (a *app) giveText(text, out string) error {
-	if out != "" && out != stdinName {
-		if err := a.write([]disk.File{{Path: out, Text: []byte(text)}}, nil); err != nil {
-			return err
-		}
-		a.wrote(out)
-		return nil
-	}
-	if !isTerminal(a.outFile) {
-		a.printf("%s", text)
-		return nil
+	if out != "" && out != stdinName || !isTerminal(a.outFile) {
+		return a.output(out, []byte(text))
 	}
 	for line := range strings.Lines(text) {
 		parts := strings.Split(strings.TrimRight(line, "\r\n"), "\t")

@@ -9,7 +9,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"dlock/internal/disk"
 	"dlock/internal/report/picture"
 	"dlock/internal/report/run"
 	"dlock/internal/source/display"
@@ -34,26 +33,20 @@ With --at the picture ends after that tick: a row of such pictures tells the sto
 		Args:              oneFile,
 		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			list, err := over.list(cmd)
-			if err != nil {
-				return err
-			}
 			if cmd.Flags().Changed("at") && at < 0 {
 				return errors.New("--at needs a tick, which is 0 or more")
 			}
 			if ext := filepath.Ext(out); ext != "" && !strings.EqualFold(ext, ".svg") {
 				return fmt.Errorf("-o %s: the picture is an SVG file; name it %s.svg", display.Path(out), display.Path(strings.TrimSuffix(out, ext)))
 			}
-			if out != stdinName {
-				if err := checkTargets([]target{{"-o", out}}, args, force); err != nil {
-					return err
-				}
+			if err := checkOutput(out, args, force); err != nil {
+				return err
 			}
 			s, err := a.oneScript(args[0])
 			if err != nil || s == nil {
 				return err
 			}
-			file, err := a.singleRuns(cmd.Context(), s, name, list)
+			file, err := a.singleRuns(cmd.Context(), s, name, over.list)
 			if err != nil || file == nil {
 				return err
 			}
@@ -92,13 +85,5 @@ func (a *app) figure(file *study.File, source []byte, at int64, out string) erro
 		return err
 	}
 	image := picture.Embed(b.Bytes(), string(source))
-	if out == "" || out == stdinName {
-		a.printf("%s", image)
-		return nil
-	}
-	if err := a.write([]disk.File{{Path: out, Text: image}}, nil); err != nil {
-		return err
-	}
-	a.wrote(out)
-	return nil
+	return a.output(out, image)
 }

@@ -11,7 +11,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"dlock/audit"
 	"dlock/dsl"
+	"dlock/internal/report/words"
 )
 
 // oneSpelling lets flags be spelled in British as well.
@@ -160,7 +162,7 @@ func (c *choice) String() string {
 // Set takes one of the words.
 func (c *choice) Set(s string) error {
 	if !slices.Contains(c.words, s) {
-		return errors.New("it must be " + either(c.words))
+		return errors.New("it must be " + words.List(c.words, "or"))
 	}
 	if c.given && *c.value != s {
 		return fmt.Errorf("%s was asked for before; leave one of them out", *c.value)
@@ -207,4 +209,23 @@ func workers(jobs int) int {
 		return runtime.GOMAXPROCS(0)
 	}
 	return jobs
+}
+
+// lawWords lists the names of all laws.
+func lawWords() []string { return words.LawNames(words.Laws()) }
+
+// parseLaws returns the laws with the given names.
+func parseLaws(names ...string) (laws []audit.Law, err error) {
+	for _, name := range names {
+		name = strings.TrimSpace(name)
+		i := slices.Index(lawWords(), name)
+		if i < 0 {
+			if n := dsl.Nearest(name, lawWords()); n != "" {
+				return nil, fmt.Errorf("there is no law %q; did you mean %q?", name, n)
+			}
+			return nil, fmt.Errorf("there is no law %q; the laws are %s", name, strings.Join(lawWords(), ", "))
+		}
+		laws = append(laws, audit.Law(i))
+	}
+	return laws, nil
 }

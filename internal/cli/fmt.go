@@ -72,8 +72,7 @@ func (a *app) fmtCommand() *cobra.Command {
 					a.printf("%s\n", display.Path(in.name))
 					if check { // standard output stays a plain list of files
 						line, reason := layoutDifference(string(text), string(out))
-						a.flush()
-						fmt.Fprintf(a.err, "%s:%d: %s\n", display.Path(in.name), line, display.Text(reason))
+						a.eprintf("%s:%d: %s\n", display.Path(in.name), line, display.Text(reason))
 					}
 				}
 			}

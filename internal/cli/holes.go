@@ -8,6 +8,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
+	"dlock/internal/report/words"
 	"dlock/internal/source/display"
 	"dlock/internal/study"
 	"dlock/internal/study/override"
@@ -38,7 +39,7 @@ func allOpen(s *source, open []study.Passed) error {
 		names = append(names, strconv.Quote(p.Name))
 	}
 	return fmt.Errorf("%s: %s leave holes open: check every member with `dlock explore %s`, or take one block with --run and close it with --set",
-		display.Path(s.name), series(names), dsl.ShellFile(s.name))
+		display.Path(s.name), words.List(names, "and"), dsl.ShellFile(s.name))
 }
 
 // refuseOpen refuses what passed refuses, for a command that does not run the file by itself: the block of that name, or a
@@ -87,15 +88,7 @@ func leftOpen(s *source, open *study.Passed) error {
 	case len(set) == len(names):
 		hint = "close them with " + strings.Join(set, " ") + ", or " + check
 	case len(set) > 0:
-		hint = "--set can close only " + series(closable) + ", so " + check
+		hint = "--set can close only " + words.List(closable, "and") + ", so " + check
 	}
-	return fmt.Errorf("%s leaves %s open: %s", what, series(names), hint)
-}
-
-// series writes "a", "a and b", "a, b and c".
-func series(words []string) string {
-	if len(words) < 2 {
-		return strings.Join(words, "")
-	}
-	return strings.Join(words[:len(words)-1], ", ") + " and " + words[len(words)-1]
+	return fmt.Errorf("%s leaves %s open: %s", what, words.List(names, "and"), hint)
 }

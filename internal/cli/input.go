@@ -19,6 +19,7 @@ import (
 	"dlock/dsl/compile"
 	"dlock/internal/report"
 	"dlock/internal/report/picture"
+	"dlock/internal/report/words"
 	"dlock/internal/scripttest/golden"
 	"dlock/internal/share"
 	"dlock/internal/share/link"
@@ -38,7 +39,7 @@ type input struct {
 
 // defaultDir is where scripts are looked for when none is named: the folder "scenarios" if there is one, else here.
 func defaultDir() []string {
-	if info, err := os.Stat("scenarios"); err == nil && info.IsDir() {
+	if isDir("scenarios") {
 		return []string{"scenarios"}
 	}
 	return []string{"."}
@@ -65,7 +66,7 @@ func passedOver(command, done string) string {
 	case 1:
 		verb, they = "is", "it was"
 	}
-	return fmt.Sprintf("%s %s not below %s, so %s not %s; `dlock %s .` takes the whole folder\n", series(few(names)), verb, dir, they, done, command)
+	return fmt.Sprintf("%s %s not below %s, so %s not %s; `dlock %s .` takes the whole folder\n", words.List(few(names), "and"), verb, dir, they, done, command)
 }
 
 // few makes the names of files ready to be shown; only the first ones of many are named.
@@ -110,8 +111,7 @@ func (a *app) inputs(args []string) []input {
 				a.fail(err)
 			}
 			for _, n := range passed {
-				a.flush()
-				fmt.Fprintf(a.err, "dlock: %s is skipped: the name of a script ends with %s in lower case\n", display.Path(n), golden.ScriptExt)
+				a.eprintf("dlock: %s is skipped: the name of a script ends with %s in lower case\n", display.Path(n), golden.ScriptExt)
 			}
 			for _, n := range names {
 				add(input{name: n, root: root})
@@ -263,19 +263,15 @@ func (a *app) diagnose(s *source, ds dsl.Diagnostics) bool {
 	if len(ds) == 0 {
 		return true
 	}
-	for _, d := range ds {
-		if d.Severity == dsl.Warning {
-			if s.said == nil {
-				s.said = map[dsl.Diagnostic]bool{}
-			}
-			s.said[d] = true
-		}
+	if s.said == nil {
+		s.said = map[dsl.Diagnostic]bool{}
 	}
-	for i := range ds {
-		if ds[i].Severity == dsl.Error {
+	for _, d := range ds {
+		if d.Severity == dsl.Error {
 			a.told.errors++
 		} else {
 			a.told.warnings++
+			s.said[d] = true
 		}
 	}
 	sound := !ds.HasErrors()
@@ -340,32 +336,40 @@ func isDir(name string) bool {
 	return err == nil && info.IsDir()
 }
 
-// oneScript reads a script where a folder is no use; nil if its faults have been shown.
-func (a *app) oneScript(name string) (*source, error) {
-	if name == stdinName {
-		return a.script(name), nil
+// inputNames returns the paths of scripts.
+func inputNames(found []input) (names []string) {
+	for _, in := range found {
+		names = append(names, in.name)
 	}
-	name, info, err := findFile(name)
-	switch {
-	case err != nil:
+	return names
+}
+
+// onePath resolves an argument that must be a single file or standard input.
+func onePath(arg string) (string, error) {
+	if arg == stdinName {
+		return arg, nil
+	}
+	name, info, err := findFile(arg)
+	if err == nil && info.IsDir() {
+		err = fmt.Errorf("%s is a folder; this command takes one file", display.Path(name))
+	}
+	return name, err
+}
+
+// oneScript reads and parses a single file. It returns nil if the script has errors, which were shown.
+func (a *app) oneScript(arg string) (*source, error) {
+	name, err := onePath(arg)
+	if err != nil {
 		return nil, err
-	case info.IsDir():
-		return nil, fmt.Errorf("%s is a folder; this command takes one file", display.Path(name))
 	}
 	return a.script(name), nil
 }
 
 // oneText reads a schedule without looking for faults: whoever asks for help sends a file that does not run.
 func (a *app) oneText(name string) ([]byte, error) {
-	if name != stdinName {
-		found, info, err := findFile(name)
-		switch {
-		case err != nil:
-			return nil, err
-		case info.IsDir():
-			return nil, fmt.Errorf("%s is a folder; this command takes one file", display.Path(name))
-		}
-		name = found
+	name, err := onePath(name)
+	if err != nil {
+		return nil, err
 	}
 	text, err := a.read(name)
 	switch {

@@ -27,15 +27,11 @@ either way. Every shift of up to %d ticks is tried. In a file with larger times,
 		Args:              oneFile,
 		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			list, err := over.list(cmd)
-			if err != nil {
-				return err
-			}
 			s, err := a.oneScript(args[0])
 			if err != nil || s == nil {
 				return err
 			}
-			return a.margin(cmd.Context(), s, list, run, format)
+			return a.margin(cmd.Context(), s, over.list, run, format)
 		},
 	}
 	over.register(cmd)

@@ -68,7 +68,7 @@ command takes the folder scenarios, or else this folder. --causes prints where t
 	cmd.Flags().StringArrayVar(&over, "over", nil, "a let or a setting, and its values, as in fencing=off,on or lease=5..20:5; can be repeated: `NAME=VALUES`")
 	cmd.Flags().StringArrayVar(&with, "with", nil, "one configuration, as in fencing=on,fence-at=read; can be repeated: `NAME=VALUE,…`")
 	cmd.Flags().BoolVar(&causes, "causes", false, "show where the fault is in the first configuration, and which of the others prevent the harm")
-	completeAxes(cmd)
+	completeSet(cmd, "over")
 	addFormat(cmd, &format, "text", "markdown")
 	return cmd
 }

@@ -19,6 +19,7 @@ type overrides struct {
 	servers int
 	fencing string
 	set     []string
+	list    []compile.Override // what the flags amount to, set before the command runs
 }
 
 func (o *overrides) register(cmd *cobra.Command) {
@@ -27,10 +28,11 @@ func (o *overrides) register(cmd *cobra.Command) {
 	cmd.Flags().StringArrayVar(&o.set, "set", nil, "set a let or a setting, as in `NAME=VALUE`; can be repeated")
 	complete(cmd, "fencing", dsl.SettingWords("fencing")...)
 	completeSet(cmd, "set")
+	cmd.PreRunE = o.parse
 }
 
-// list gives the overrides in the order in which they count; the flags that were not given are no overrides.
-func (o *overrides) list(cmd *cobra.Command) ([]compile.Override, error) {
+// parse fills o.list from the flags that were given, in order of precedence.
+func (o *overrides) parse(cmd *cobra.Command, _ []string) (err error) {
 	var list []compile.Override
 	if cmd.Flags().Changed("servers") {
 		list = append(list, compile.Override{Name: "servers", Value: strconv.Itoa(o.servers)})
@@ -38,7 +40,8 @@ func (o *overrides) list(cmd *cobra.Command) ([]compile.Override, error) {
 	if cmd.Flags().Changed("fencing") {
 		list = append(list, compile.Override{Name: "fencing", Value: o.fencing})
 	}
-	return settings(list, o.set)
+	o.list, err = settings(list, o.set)
+	return err
 }
 
 // settings adds to a list what --set says.

@@ -33,6 +33,13 @@ func (a *app) progress(what string) *progress {
 
 // at may be called from several goroutines.
 func (p *progress) at(done, total int64) {
+	p.show(func() string {
+		return fmt.Sprintf("%d of %d %s (%d %%)", done, total, p.what, int(100*float64(done)/float64(max(total, 1))))
+	})
+}
+
+// show redraws the line if it is due.
+func (p *progress) show(line func() string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.out == nil {
@@ -43,7 +50,7 @@ func (p *progress) at(done, total int64) {
 		return
 	}
 	p.next, p.shown = now.Add(progressEvery), true
-	fmt.Fprintf(p.out, "\r%d of %d %s (%d %%)\x1b[K", done, total, p.what, int(100*float64(done)/float64(max(total, 1))))
+	fmt.Fprintf(p.out, "\r%s\x1b[K", line())
 }
 
 // stop clears the line. It may be called twice.

@@ -13,7 +13,6 @@ import (
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
-	"dlock/internal/disk"
 	"dlock/internal/report"
 	"dlock/internal/report/show"
 	"dlock/internal/report/words"
@@ -43,10 +42,6 @@ searched for that, as by dlock explore.`,
 		Args:              files,
 		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			list, err := over.list(cmd)
-			if err != nil {
-				return err
-			}
 			found, err := a.someInputs(args)
 			if err != nil {
 				return err
@@ -54,16 +49,10 @@ searched for that, as by dlock explore.`,
 			if ext := strings.ToLower(filepath.Ext(out)); ext != "" && ext != ".html" && ext != ".htm" {
 				return fmt.Errorf("-o %s: the page is an HTML file; name it %s.html", display.Path(out), display.Path(bare(out)))
 			}
-			if out != stdinName {
-				read := make([]string, len(found))
-				for i, in := range found {
-					read[i] = in.name
-				}
-				if err := checkTargets([]target{{"-o", out}}, read, force); err != nil {
-					return err
-				}
+			if err := checkOutput(out, inputNames(found), force); err != nil {
+				return err
 			}
-			return a.report(cmd.Context(), found, list, ask, out)
+			return a.report(cmd.Context(), found, over.list, ask, out)
 		},
 	}
 	over.register(cmd)
@@ -108,15 +97,7 @@ func (a *app) report(ctx context.Context, found []input, over []compile.Override
 	if err := web.Report(&b, all, ask); err != nil {
 		return err
 	}
-	if out == "" || out == stdinName {
-		a.printf("%s", b.String())
-		return nil
-	}
-	if err := a.write([]disk.File{{Path: out, Text: b.Bytes()}}, nil); err != nil {
-		return err
-	}
-	a.wrote(out)
-	return nil
+	return a.output(out, b.Bytes())
 }
 
 // onlyMaps tells whether a file has no run of its own, so that a page without maps would show nothing.

@@ -152,15 +152,6 @@ func commandNames(root *cobra.Command) []string {
 	return names
 }
 
-// either lists words as in "a, b or c".
-func either(words []string) string {
-	if len(words) < 2 {
-		return strings.Join(words, "")
-	}
-	last := len(words) - 1
-	return strings.Join(words[:last], ", ") + " or " + words[last]
-}
-
 // Tree gives all commands with their help, for programs that write manuals of it. None of them can be run.
 func Tree() *cobra.Command {
 	silent := Streams{Out: io.Discard, Err: io.Discard, Env: func(string) (string, bool) { return "", false }}

@@ -41,10 +41,6 @@ breaks a law, unless --strict.`,
 			case quiet && format == "json":
 				return errors.New("--format json always prints everything; leave out --quiet, or take another format")
 			}
-			list, err := over.list(cmd)
-			if err != nil {
-				return err
-			}
 			found, err := a.someInputs(args)
 			if err != nil {
 				return err
@@ -54,7 +50,7 @@ breaks a law, unless --strict.`,
 			}
 			p := a.printer(format, quiet)
 			p.source = withSource
-			return a.run(cmd.Context(), found, list, run, p, strict)
+			return a.run(cmd.Context(), found, over.list, run, p, strict)
 		},
 	}
 	over.register(cmd)

@@ -41,8 +41,7 @@ or hand it to "dlock open".`,
 			}
 			a.printf("%s%s\n", site, link.Link{Text: text, Tick: at})
 			if site == "" && isTerminal(a.outFile) {
-				a.flush()
-				fmt.Fprintf(a.err, "Put it behind the address of a playground, or hand it to `dlock open`, in quotes.\n")
+				a.eprintf("Put it behind the address of a playground, or hand it to `dlock open`, in quotes.\n")
 			}
 			return nil
 		},

@@ -12,7 +12,6 @@ import (
 	"dlock/audit"
 	"dlock/dsl"
 	"dlock/internal/analysis/shrink"
-	"dlock/internal/disk"
 	"dlock/internal/report/words"
 	"dlock/internal/source/display"
 )
@@ -36,24 +35,21 @@ were not enough: then the result breaks the laws, but a smaller one may exist.`,
 		Args:              oneFile,
 		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			list, err := over.list(cmd)
+			if strings.TrimSpace(keep) == "" {
+				return errors.New("--keep needs the law that must stay broken, as in --keep stale-write")
+			}
+			laws, err := parseLaws(strings.Split(keep, ",")...)
 			if err != nil {
 				return err
 			}
-			laws, err := lawList(keep)
-			if err != nil {
+			if err := checkOutput(out, args, force); err != nil {
 				return err
-			}
-			if out != stdinName {
-				if err := checkTargets([]target{{"-o", out}}, args, force); err != nil {
-					return err
-				}
 			}
 			s, err := a.oneScript(args[0])
 			if err != nil || s == nil {
 				return err
 			}
-			return a.shrink(cmd.Context(), s, shrink.Options{Keep: laws, Run: run, Over: list, Bare: bare}, out)
+			return a.shrink(cmd.Context(), s, shrink.Options{Keep: laws, Run: run, Over: over.list, Bare: bare}, out)
 		},
 	}
 	over.register(cmd)
@@ -65,32 +61,6 @@ were not enough: then the result breaks the laws, but a smaller one may exist.`,
 	complete(cmd, "keep", dsl.LawWords()...)
 	completeRuns(cmd)
 	return cmd
-}
-
-// lawList reads laws with commas between them.
-func lawList(text string) ([]audit.Law, error) {
-	if strings.TrimSpace(text) == "" {
-		return nil, errors.New("--keep needs the law that must stay broken, as in --keep stale-write")
-	}
-	var laws []audit.Law
-	for word := range strings.SplitSeq(text, ",") {
-		word = strings.TrimSpace(word)
-		law := audit.NumLaws
-		for l := range audit.NumLaws {
-			if l.String() == word {
-				law = l
-			}
-		}
-		if law == audit.NumLaws {
-			hint := "the laws are " + either(dsl.LawWords())
-			if n := dsl.Nearest(word, dsl.LawWords()); n != "" {
-				hint = fmt.Sprintf("did you mean %q?", n)
-			}
-			return nil, fmt.Errorf("there is no law %q; %s", word, hint)
-		}
-		laws = append(laws, law)
-	}
-	return laws, nil
 }
 
 func (a *app) shrink(ctx context.Context, s *source, o shrink.Options, out string) error {
@@ -116,21 +86,12 @@ func (a *app) shrink(ctx context.Context, s *source, o shrink.Options, out strin
 	case err != nil:
 		return err
 	}
-	if out != "" && out != stdinName {
-		if err := a.write([]disk.File{{Path: out, Text: r.Text}}, nil); err != nil {
-			return err
-		}
-		a.wrote(out)
-	} else {
-		a.printf("%s", r.Text)
+	if err := a.output(out, r.Text); err != nil {
+		return err
 	}
-	a.flush()
-	fmt.Fprintf(a.err, "%s: %d of %d statements kept, %d candidates tried\n%s\n", display.Block(s.name, r.Run), r.After, r.Before, r.Tried, kept(r.Rule, o.Bare))
-	switch {
-	case ctx.Err() != nil:
-		return failf(inconclusive, "%s: interrupted; this breaks %s, but a smaller schedule may exist", display.Block(s.name, r.Run), lawNames(o.Keep))
-	case r.Short:
-		return failf(inconclusive, "%s: a limit was reached; this breaks %s, but a smaller schedule may exist", display.Block(s.name, r.Run), lawNames(o.Keep))
+	a.eprintf("%s: %d of %d statements kept, %d candidates tried\n%s\n", display.Block(s.name, r.Run), r.After, r.Before, r.Tried, kept(r.Rule, o.Bare))
+	if ctx.Err() != nil || r.Short {
+		return failf(inconclusive, "%s: %s; this breaks %s, but a smaller schedule may exist", display.Block(s.name, r.Run), stopReason(ctx), lawNames(o.Keep))
 	}
 	return nil
 }
@@ -162,10 +123,4 @@ func notBroken(name string, keep []audit.Law, e *shrink.UnbrokenError) string {
 	return fmt.Sprintf("%s: none of its %d runs breaks%s %s, so there is nothing to shrink", display.Path(name), len(e.Runs), both, lawNames(keep))
 }
 
-func lawNames(laws []audit.Law) string {
-	words := make([]string, len(laws))
-	for i, l := range laws {
-		words[i] = l.String()
-	}
-	return strings.Join(words, ", ")
-}
+func lawNames(laws []audit.Law) string { return strings.Join(words.LawNames(laws), ", ") }

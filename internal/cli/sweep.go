@@ -58,12 +58,7 @@ For a claim that fails it prints the command that runs the first such cell. why,
 		Example: `  dlock sweep scenarios/pause.dlk
   dlock sweep scenarios/pause.dlk --run unfenced --over lease=1..25 --over stall=2..29:3
   dlock sweep scenarios/pause.dlk --run unfenced --over fencing=off,on --csv`,
-		Args: func(cmd *cobra.Command, args []string) error {
-			if len(args) != 1 {
-				return fmt.Errorf("dlock sweep needs one file, as in `%s`", firstExample(cmd))
-			}
-			return nil
-		},
+		Args:              oneFile,
 		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if jobs < 0 {
@@ -113,7 +108,7 @@ For a claim that fails it prints the command that runs the first such cell. why,
 	a.addFull(cmd)
 	addFormat(cmd, &format, "text", "json", "csv", "markdown")
 	completeRuns(cmd)
-	completeAxes(cmd)
+	completeSet(cmd, "over")
 	return cmd
 }
 
@@ -138,11 +133,13 @@ func (a *app) sweep(ctx context.Context, s *source, axes []compile.AxisSpec, run
 			return nil, err
 		}
 		if run != "" {
-			if err := sweepable(s.script, run); err != nil {
-				return nil, err
-			}
-			if blockNamed(s.script, run) == nil {
+			switch b := blockNamed(s.script, run); {
+			case b == nil:
 				return nil, noRun(run, blockNames(s.script, dsl.RunBlock))
+			case b.Kind == dsl.ExploreBlock:
+				return nil, fmt.Errorf("%q is an explore block, and --over sweeps a run; `dlock explore` takes it with --run %s", run, dsl.ShellWord(run))
+			case b.Kind == dsl.SweepBlock:
+				return nil, fmt.Errorf("%q is a sweep, and --over sweeps a run; leave --over out to run the sweep", run)
 			}
 			opts.Runs = []string{run}
 		}
@@ -194,20 +191,6 @@ func (a *app) printInterrupted(file *study.File, list *cellList, format string, 
 		return nil
 	}
 	return a.printSweep(file, format)
-}
-
-// sweepable tells why --over cannot sweep the block of that name, where there is one that is no run.
-func sweepable(s *dsl.Script, name string) error {
-	for _, b := range s.Blocks {
-		switch {
-		case b.Name != name:
-		case b.Kind == dsl.ExploreBlock:
-			return fmt.Errorf("%q is an explore block, and --over sweeps a run; `dlock explore` takes it with --run %s", name, dsl.ShellWord(name))
-		case b.Kind == dsl.SweepBlock:
-			return fmt.Errorf("%q is a sweep, and --over sweeps a run; leave --over out to run the sweep", name)
-		}
-	}
-	return nil
 }
 
 func (a *app) printSweep(file *study.File, format string) error {

@@ -83,12 +83,6 @@ func addForce(cmd *cobra.Command, force *bool) {
 	cmd.Flags().BoolVar(force, "force", false, "write over a file even if dlock did not write it")
 }
 
-// wrote names a file that a command has written.
-func (a *app) wrote(path string) {
-	a.flush()
-	fmt.Fprintf(a.err, "wrote %s\n", display.Path(path))
-}
-
 // write replaces and removes files, all or none.
 func (a *app) write(set []disk.File, remove []string) error {
 	if !a.attention.hold() {
@@ -111,4 +105,25 @@ func (a *app) leftBehind(names []string) {
 			fmt.Fprintf(a.err, "dlock: a dlock that was killed left %s behind; it may hold the only copy of a file: look at it, then remove it\n", display.Path(name))
 		}
 	}
+}
+
+// checkOutput is checkTargets for the flag -o, where - means standard output.
+func checkOutput(path string, read []string, force bool) error {
+	if path == stdinName {
+		return nil
+	}
+	return checkTargets([]target{{"-o", path}}, read, force)
+}
+
+// output writes a command's result to a file, or to standard output if path is empty or -.
+func (a *app) output(path string, text []byte) error {
+	if path == "" || path == stdinName {
+		a.printf("%s", text)
+		return nil
+	}
+	if err := a.write([]disk.File{{Path: path, Text: text}}, nil); err != nil {
+		return err
+	}
+	a.eprintf("wrote %s\n", display.Path(path))
+	return nil
 }

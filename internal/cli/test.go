@@ -186,7 +186,7 @@ func (a *app) test(ctx context.Context, args []string, f testFlags, all *tests) 
 		a.printf("FAIL  %s: its script is gone; `dlock test --prune` removes it\n", display.Path(o))
 	}
 	a.printNotes(tested)
-	a.summary(tested, len(orphans))
+	a.summary(all.totals(), len(orphans))
 	return nil
 }
 
@@ -343,8 +343,8 @@ func (t *tests) told() []report.Tested {
 	return files
 }
 
-// json writes what was tested.
-func (t *tests) json(w io.Writer) error {
+// totals counts what was tested.
+func (t *tests) totals() report.TestTotals {
 	totals := report.TestTotals{Scripts: len(t.tested), Documents: len(t.documents)}
 	for _, v := range slices.Concat(t.tested, t.documents) {
 		if v.Outcome != scripttest.Holds {
@@ -352,24 +352,17 @@ func (t *tests) json(w io.Writer) error {
 		}
 		totals.Runs, totals.Claims = totals.Runs+v.Blocks, totals.Claims+v.Claimed
 	}
-	return report.TestJSON(w, t.told(), t.orphans, totals)
+	return totals
 }
 
 // summary counts what was tested: scripts that are as they should be first, then those that are not.
-func (a *app) summary(tested []*verdict, orphans int) {
-	runs, claimed, failed := 0, 0, 0
-	for _, v := range tested {
-		runs, claimed = runs+v.Blocks, claimed+v.Claimed
-		if v.Outcome != scripttest.Holds {
-			failed++
-		}
-	}
-	about := fmt.Sprintf("%s and %s in all", count(runs, "run"), count(claimed, "claim"))
+func (a *app) summary(t report.TestTotals, orphans int) {
+	about := fmt.Sprintf("%s and %s in all", count(t.Runs, "run"), count(t.Claims, "claim"))
 	if a.worst == ok {
-		a.printf("ok    %s, %s, %s\n", count(len(tested), "script"), count(runs, "run"), count(claimed, "claim"))
+		a.printf("ok    %s, %s, %s\n", count(t.Scripts, "script"), count(t.Runs, "run"), count(t.Claims, "claim"))
 		return
 	}
-	line := fmt.Sprintf("%d of %s failed", failed, count(len(tested), "script"))
+	line := fmt.Sprintf("%d of %s failed", t.Failed, count(t.Scripts, "script"))
 	if orphans > 0 {
 		line += fmt.Sprintf(", %s without a script", count(orphans, "golden"))
 	}

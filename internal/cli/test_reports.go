@@ -13,7 +13,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"dlock/internal/disk"
+	"dlock/internal/report"
 	"dlock/internal/report/ci"
+	"dlock/internal/report/words"
 )
 
 // reportFlags say for which programs a test tells its result, beside the text for people.
@@ -29,7 +31,7 @@ type testReport struct{ format, path string }
 var testFormats = []string{"junit", "tap", "json"}
 
 func (f *reportFlags) register(cmd *cobra.Command) {
-	cmd.Flags().StringArrayVar(&f.reports, "report", nil, "also write the result as `FORMAT=FILE`; the format is "+either(testFormats)+"; can be repeated")
+	cmd.Flags().StringArrayVar(&f.reports, "report", nil, "also write the result as `FORMAT=FILE`; the format is "+words.List(testFormats, "or")+"; can be repeated")
 	f.annotations = "auto"
 	cmd.Flags().Var(&choice{value: &f.annotations, words: []string{"auto", "always", "never"}}, "annotations", "mark the lines that fail on GitHub; auto does it in GitHub Actions")
 	cmd.Flags().StringVar(&f.site, "site", "", "link each failure in the summary on GitHub to the playground at `URL`")
@@ -49,7 +51,7 @@ func (f *reportFlags) check(scripts []string) ([]testReport, error) {
 	for _, text := range f.reports {
 		format, path, _ := strings.Cut(text, "=")
 		if !slices.Contains(testFormats, format) || path == "" {
-			return nil, fmt.Errorf("--report is FORMAT=FILE with %s, as in junit=result.xml, not %q", either(testFormats), text)
+			return nil, fmt.Errorf("--report is FORMAT=FILE with %s, as in junit=result.xml, not %q", words.List(testFormats, "or"), text)
 		}
 		if path == stdinName {
 			if slices.ContainsFunc(all, func(r testReport) bool { return r.path == stdinName }) {
@@ -104,7 +106,7 @@ func (a *app) writeReport(w io.Writer, format string, t *tests, results *ci.Resu
 	case "tap":
 		return ci.TAP(w, results)
 	}
-	return t.json(w)
+	return report.TestJSON(w, results.Files, t.orphans, t.totals())
 }
 
 // fromRoot names a file as GitHub and GitLab do, from the folder of the repository.

@@ -3,14 +3,11 @@ package cli
 import (
 	"context"
 	"errors"
-	"fmt"
 	"runtime/debug"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"dlock/audit"
-	"dlock/dsl"
 	"dlock/engine"
 	"dlock/internal/analysis/why"
 	whypage "dlock/internal/analysis/why/report"
@@ -32,24 +29,15 @@ help, and marks which event leads to which law. If a law is broken several times
 tick that --at names. The exit code is 3 if a limit or an interrupt left changes untried.`,
 		Example: `  dlock why scenarios/pause.dlk
   dlock why scenarios/pause.dlk --run unfenced --law stale-write`,
-		Args: func(cmd *cobra.Command, args []string) error {
-			if len(args) != 1 {
-				return fmt.Errorf("dlock why needs one file, as in `%s`", firstExample(cmd))
-			}
-			return nil
-		},
+		Args:              oneFile,
 		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			list, err := over.list(cmd)
-			if err != nil {
-				return err
-			}
 			var laws []audit.Law
 			if cmd.Flags().Changed("law") {
-				laws, err = lawsNamed(law)
-			}
-			if err != nil {
-				return err
+				var err error
+				if laws, err = parseLaws(law); err != nil {
+					return err
+				}
 			}
 			if cmd.Flags().Changed("at") && at < 0 {
 				return errors.New("--at needs a tick, which is 0 or more")
@@ -58,7 +46,7 @@ tick that --at names. The exit code is 3 if a limit or an interrupt left changes
 			if err != nil || s == nil {
 				return err
 			}
-			file, err := a.singleRuns(cmd.Context(), s, run, list)
+			file, err := a.singleRuns(cmd.Context(), s, run, over.list)
 			if err != nil || file == nil {
 				return err
 			}
@@ -135,24 +123,4 @@ func (a *app) explain(ctx context.Context, file *study.File, laws []audit.Law, a
 		return nil, errors.New("the file has no run; dlock why explains a run, or one cell of a sweep: name the sweep with --run and choose the cell with --set")
 	}
 	return runs, nil
-}
-
-func lawWords() []string {
-	var words []string
-	for l := range audit.NumLaws {
-		words = append(words, l.String())
-	}
-	return words
-}
-
-func lawsNamed(word string) ([]audit.Law, error) {
-	for l := range audit.NumLaws {
-		if l.String() == word {
-			return []audit.Law{l}, nil
-		}
-	}
-	if n := dsl.Nearest(word, lawWords()); n != "" {
-		return nil, fmt.Errorf("there is no law %q; did you mean %q?", word, n)
-	}
-	return nil, fmt.Errorf("there is no law %q; the laws are %s", word, strings.Join(lawWords(), ", "))
 }

@@ -2,6 +2,7 @@
 package matrix
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -67,10 +68,7 @@ func Of(ctx context.Context, scripts []Source, columns [][]compile.Override, cau
 		for _, o := range over {
 			parts = append(parts, o.Name+"="+o.Value)
 		}
-		if len(parts) == 0 {
-			parts = []string{override.AsIs}
-		}
-		grid.Columns = append(grid.Columns, strings.Join(parts, ","))
+		grid.Columns = append(grid.Columns, cmp.Or(strings.Join(parts, ","), override.AsIs))
 	}
 	type rowOf struct {
 		s   Source

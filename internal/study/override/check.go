@@ -47,7 +47,7 @@ func CheckNames(s *dsl.Script, over []compile.Override) error {
 // LetNames lists what --set can name besides the settings: lets, and lines that may be there.
 func LetNames(s *dsl.Script) []string {
 	var names []string
-	add := func(b *dsl.Body) {
+	for _, b := range s.Bodies() {
 		for _, l := range b.Lets {
 			names = append(names, l.Name)
 		}
@@ -57,44 +57,21 @@ func LetNames(s *dsl.Script) []string {
 			}
 		}
 	}
-	add(&s.Body)
-	for _, b := range s.Blocks {
-		add(&b.Body)
-	}
 	slices.Sort(names)
 	return slices.Compact(names)
 }
 
 // written finds the first step that has a plain number after a word, such as ttl, that no let has for its name.
 func written(s *dsl.Script, word string) (line int, n int64) {
-	if word != "ttl" {
-		return 0, 0
-	}
-	var find func(steps []*dsl.Step) bool
-	find = func(steps []*dsl.Step) bool {
-		for _, st := range steps {
-			if st.TTL != nil {
-				if num, ok := st.TTL.N.(*dsl.Num); ok {
-					line, n = st.Span.Start.Line, num.Value
-					return true
-				}
-			}
-			for _, o := range st.Outcomes {
-				if find(o.Steps) {
-					return true
-				}
-			}
+	for st := range s.AllSteps() {
+		if word != "ttl" || st.TTL == nil {
+			continue
 		}
-		return false
-	}
-	if !find(s.Steps) {
-		for _, b := range s.Blocks {
-			if find(b.Steps) {
-				break
-			}
+		if num, ok := st.TTL.N.(*dsl.Num); ok {
+			return st.Span.Start.Line, num.Value
 		}
 	}
-	return line, n
+	return 0, 0
 }
 
 // Misfit names the first value that a hole does not have, and what to do; "" if there is none.
