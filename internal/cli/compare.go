@@ -30,7 +30,7 @@ run that --run names, or else the file's first run.`,
   dlock compare scenarios/pause.dlk unfenced fenced`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) < 2 {
-				return fmt.Errorf("dlock compare needs a file and a configuration, as in `%s`", firstExample(cmd))
+				return fmt.Errorf("dlock compare needs a file and a configuration, as in %s", usageHint(cmd))
 			}
 			return nil
 		},

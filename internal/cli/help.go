@@ -15,6 +15,11 @@ const (
 	helpMax   = 100
 )
 
+// introduction comes before any list of commands, since they all take schedules.
+const introduction = `A schedule is a .dlk text file that says, tick by tick, what the clients of a lock do: acquire, read, write, pause
+or crash. dlock simulates the lock servers and the protected resource, reports violations such as a stale write, and checks
+the file's claims (its "expect" lines).`
+
 // commandGroups is the order in which a newcomer meets the commands.
 var commandGroups = []struct {
 	title    string
@@ -24,7 +29,7 @@ var commandGroups = []struct {
 	{"Claims", []string{"test", "mutate", "check", "fmt", "grade"}},
 	{"Families", []string{"sweep", "compare", "matrix", "explore"}},
 	{"A closer look", []string{"shrink", "margin", "figure"}},
-	{"Hand on", []string{"report", "share", "open", "extract", "verify", "export"}},
+	{"Sharing", []string{"report", "share", "open", "extract", "verify", "export"}},
 	{"Reference", []string{"explain", "list", "lsp", "help", "completion", "version"}},
 }
 
@@ -43,6 +48,8 @@ func (a *app) help(cmd *cobra.Command) {
 		}
 	}
 	if !cmd.HasParent() {
+		h.line("")
+		h.paragraph(introduction)
 		for _, g := range commandGroups {
 			h.heading(g.title)
 			h.list(commandRows(cmd, g.commands))
@@ -56,7 +63,7 @@ func (a *app) help(cmd *cobra.Command) {
 		h.heading("Flags of every command")
 		h.list(flagRows(cmd.InheritedFlags()))
 	}
-	for text := range strings.SplitSeq(strings.TrimSpace(cmd.Long), "\n\n") {
+	for text := range strings.SplitSeq(strings.TrimSpace(strings.TrimPrefix(cmd.Long, introduction)), "\n\n") {
 		if text != "" {
 			h.line("")
 			h.paragraph(text)
@@ -73,6 +80,8 @@ func (a *app) help(cmd *cobra.Command) {
 func (a *app) shortHelp(root *cobra.Command) {
 	h := &helpPage{width: a.helpWidth()}
 	h.paragraph(root.Short + ".")
+	h.line("")
+	h.paragraph(introduction)
 	h.heading("Start here")
 	h.list([]helpRow{
 		{"dlock new mine", "write a first schedule, mine.dlk"},

@@ -141,6 +141,8 @@ func findFile(arg string) (string, fs.FileInfo, error) {
 	} else if e, none := exampleNamed(bare(filepath.Base(arg))); none == nil {
 		file := bare(arg) + golden.ScriptExt
 		err = fmt.Errorf("%s: %w; `dlock examples %s -o %s` writes the example of this name", display.Path(arg), display.Cause(err), e.name, dsl.ShellFile(file))
+	} else if hint := newHint(); hint != "" {
+		err = fmt.Errorf("%s: %w%s", display.Path(arg), display.Cause(err), hint)
 	}
 	return arg, nil, err
 }
@@ -181,7 +183,7 @@ func similar(arg string) string {
 func (a *app) someInputs(args []string) ([]input, error) {
 	found := a.inputs(args)
 	if len(found) == 0 && a.worst == ok {
-		return nil, failf(refuted, "there is no %s file below %s", golden.ScriptExt, display.Path(strings.Join(args, " ")))
+		return nil, failf(refuted, "there is no %s file below %s%s", golden.ScriptExt, display.Path(strings.Join(args, " ")), newHint())
 	}
 	return found, nil
 }

@@ -27,7 +27,7 @@ command takes the folder scenarios, or else this folder. --causes prints where t
 		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(over) == 0 && len(with) == 0 {
-				return fmt.Errorf("dlock matrix needs --over or --with, as in `%s`", firstExample(cmd))
+				return fmt.Errorf("dlock matrix needs --over or --with, as in %s", usageHint(cmd))
 			}
 			a.warnOfCommas(over)
 			columns, err := matrix.Columns(over, with)

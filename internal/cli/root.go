@@ -61,9 +61,7 @@ func (a *app) trunk() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "dlock",
 		Short: "Run schedules of distributed locks, and show what happens and why",
-		Long: `A schedule is a .dlk file. It says, tick by tick, what the clients of a lock do: they acquire, read, write, pause
-and crash. dlock plays it on lock servers with leases, a quorum and fencing tokens, and on the resource that the lock
-protects. It judges each run by laws, and it checks what the file claims.
+		Long: introduction + `
 
 A file "-" is standard input. A folder means every .dlk file below it.`,
 		SilenceErrors:     true,

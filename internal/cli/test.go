@@ -173,7 +173,7 @@ func (a *app) test(ctx context.Context, args []string, f testFlags, all *tests) 
 		if filter != nil && len(found) > 0 {
 			return failf(refuted, "nothing to test: no script or run matches %q", f.run)
 		}
-		return failf(refuted, "nothing to test: there is no %s file below %s", golden.ScriptExt, display.Path(strings.Join(args, " ")))
+		return failf(refuted, "nothing to test: there is no %s file below %s%s", golden.ScriptExt, display.Path(strings.Join(args, " ")), newHint())
 	}
 	if len(found) == 0 && len(orphans) == 0 {
 		return nil // what cannot be read has been told
