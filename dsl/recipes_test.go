@@ -7,9 +7,9 @@ import (
 	"testing"
 )
 
-// The files that docs/recipes.md sends people to are there.
+// The files that docs/CONTRIBUTING.md sends people to are there.
 func TestRecipesNameFiles(t *testing.T) {
-	doc, err := os.ReadFile("../docs/recipes.md")
+	doc, err := os.ReadFile("../docs/CONTRIBUTING.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -25,8 +25,8 @@ func TestCardIsFresh(t *testing.T) {
 		t.Errorf("the card has %d lines, at most %d fit on two pages", n, cardPages)
 	}
 	path := filepath.Join("..", "..", "docs", "card.md")
-	want := "# The language on a page\n\n`dlock explain WORD` has the page of each word, and [language.md](language.md) the rules. A bar stands between two ways to write\n" +
-		"something, and brackets around what can be left out.\n\n```console\n$ dlock explain card\n" + card + "```\n"
+	want := "# Reference card\n\n`dlock explain WORD` documents each keyword, and [language.md](language.md) has the full rules.\n" +
+		"A bar separates alternatives, and brackets mark optional parts.\n\n```console\n$ dlock explain card\n" + card + "```\n"
 	if *writeCard {
 		if err := os.WriteFile(path, []byte(want), 0o600); err != nil {
 			t.Fatal(err)

@@ -33,7 +33,7 @@ func TestThePictureOfTheReadmeIsFresh(t *testing.T) {
 	}
 }
 
-// The page of docs/pages.md is what `dlock report` writes. People mail such pages around, so it has a budget.
+// The page of docs/sharing.md is what `dlock report` writes. People mail such pages around, so it has a budget.
 func TestThePageOfTheDocumentsIsFresh(t *testing.T) {
 	t.Chdir(filepath.Join("..", ".."))
 	_, want, _ := invoke(t, "report", "scenarios/pause.dlk")
@@ -45,21 +45,25 @@ func TestThePageOfTheDocumentsIsFresh(t *testing.T) {
 	}
 }
 
-// An installed dlock has no repository beside it, and can follow the README all the same.
-func TestReadmeNeedsNoRepository(t *testing.T) {
-	text, err := os.ReadFile(filepath.Join("..", "..", "README.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Chdir(t.TempDir())
-	if code, _, errs := invoke(t, "examples", "--write", "scenarios"); code != 0 {
-		t.Fatal(errs)
-	}
-	if err := os.WriteFile("README.md", text, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if code, out, errs := invoke(t, "test", "README.md"); code != 0 {
-		t.Errorf("%s%s", out, errs)
+// The introductory pages work with an installed dlock, outside the repository.
+func TestIntroductionsNeedNoRepository(t *testing.T) {
+	for _, name := range []string{"README.md", "docs/tutorial.md", "docs/teaching.md"} {
+		t.Run(name, func(t *testing.T) {
+			text, err := os.ReadFile(filepath.Join("..", "..", name))
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Chdir(t.TempDir())
+			if code, _, errs := invoke(t, "examples", "--write", "scenarios"); code != 0 {
+				t.Fatal(errs)
+			}
+			if err := os.WriteFile("page.md", text, 0o600); err != nil {
+				t.Fatal(err)
+			}
+			if code, out, errs := invoke(t, "test", "page.md"); code != 0 {
+				t.Errorf("%s%s", out, errs)
+			}
+		})
 	}
 }
 

@@ -111,16 +111,13 @@ func TestDocumentsNameEveryLaw(t *testing.T) {
 	for l := range audit.NumLaws {
 		want = append(want, l.String())
 	}
-	if got := firstColumn(t, "README.md", "## Laws"); !slices.Equal(got, want) {
-		t.Errorf("README.md names the laws %q, want %q", got, want)
-	}
-	if got := firstColumn(t, filepath.Join("docs", "laws.md"), "# The laws"); !slices.Equal(got, want) {
+	if got := firstColumn(t, filepath.Join("docs", "laws.md"), "# Laws"); !slices.Equal(got, want) {
 		t.Errorf("docs/laws.md names the laws %q, want %q", got, want)
 	}
 }
 
-func TestReadmeNamesEveryCommand(t *testing.T) {
-	got := firstColumn(t, "README.md", "## Commands")
+func TestDocumentsNameEveryCommand(t *testing.T) {
+	got := firstColumn(t, filepath.Join("docs", "commands.md"), "# Commands")
 	slices.Sort(got)
 	var want []string
 	for _, c := range newApp(Streams{}).allCommands().Commands() {
@@ -130,7 +127,7 @@ func TestReadmeNamesEveryCommand(t *testing.T) {
 	}
 	slices.Sort(want)
 	if !slices.Equal(got, want) {
-		t.Errorf("README.md names the commands %q, want %q", got, want)
+		t.Errorf("docs/commands.md names the commands %q, want %q", got, want)
 	}
 }
 

@@ -29,12 +29,12 @@ at stall    C read
 // An example is believed by whoever reads it, so it must do what it says: it runs, claims something, and each claim holds
 // and could have failed.
 func TestLanguageDocExamplesHoldWhatTheyClaim(t *testing.T) {
-	for _, name := range []string{"language.md", "locks.md"} {
-		t.Run(name, func(t *testing.T) { holdWhatTheyClaim(t, name) })
+	for name, atLeast := range map[string]int{"language.md": 5, "locks.md": 5, "../README.md": 1} {
+		t.Run(name, func(t *testing.T) { holdWhatTheyClaim(t, name, atLeast) })
 	}
 }
 
-func holdWhatTheyClaim(t *testing.T, name string) {
+func holdWhatTheyClaim(t *testing.T, name string, atLeast int) {
 	t.Helper()
 	doc, err := os.ReadFile(filepath.Join("..", "..", "docs", name))
 	if err != nil {
@@ -43,7 +43,7 @@ func holdWhatTheyClaim(t *testing.T, name string) {
 	// A checkout may have turned line ends into CRLF.
 	text := strings.ReplaceAll(string(doc), "\r\n", "\n")
 	found := example.FindAllStringSubmatchIndex(text, -1)
-	if len(found) < 5 {
+	if len(found) < atLeast {
 		t.Fatalf("%d examples found", len(found))
 	}
 	for _, m := range found {

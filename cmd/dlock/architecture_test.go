@@ -1,0 +1,35 @@
+package main
+
+import (
+	"io/fs"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// The diagram has every folder of internal, and the page names only paths that exist. The linter checks the layering.
+func TestArchitectureMatchesTheTree(t *testing.T) {
+	root := os.DirFS("../..")
+	doc, err := fs.ReadFile(root, "docs/architecture.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, diagram, _ := strings.Cut(string(doc), "```mermaid")
+	diagram, _, _ = strings.Cut(diagram, "```")
+	folders, err := fs.ReadDir(root, "internal")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range folders {
+		if f.IsDir() && f.Name() != "testutil" && !strings.Contains(diagram, "internal/"+f.Name()) {
+			t.Errorf("the diagram lacks internal/%s", f.Name())
+		}
+	}
+	paths := regexp.MustCompile(`\b(?:internal|cmd|dsl|engine|audit)(?:/[\w-]+)+(?:\.go)?`)
+	for _, path := range paths.FindAllString(string(doc), -1) {
+		if _, err := fs.Stat(root, path); err != nil {
+			t.Error(err)
+		}
+	}
+}
