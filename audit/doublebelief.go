@@ -8,7 +8,7 @@ import (
 
 // doubleBelief: two clients believe at the same moment that they hold the lock. Counted in pairs of clients.
 //
-// A belief runs from hearing the grant until the client sends its release, crashes or notices (docs/language.md 7); the
+// A belief runs from hearing the grant until the client sends its release, crashes or notices (docs/language.md); the
 // record has it. The lock can be innocent while beliefs overlap: that is the gap between
 // what a client last heard and what is true by now.
 func (a *Auditor) doubleBelief(rec *engine.Record, into *Report) {

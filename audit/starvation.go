@@ -20,7 +20,7 @@ func (a *Auditor) stillAsking(t *engine.Trial) bool {
 // starvation: a living client that retries was still asking at the horizon and was never granted. Counted in clients.
 //
 // Knuth ("Additional comments on a problem in concurrent programming control", 1966) asked of a mutual exclusion algorithm
-// that nobody can be kept out for ever; this is its finite form (docs/language.md 7). Others may well have been granted.
+// that nobody can be kept out for ever; this is its finite form (docs/laws.md). Others may well have been granted.
 func (a *Auditor) starvation(rec *engine.Record, into *Report) {
 	a.granted = cleared(a.granted, len(rec.Program.Clients))
 	for i := range rec.Grants {

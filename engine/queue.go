@@ -20,7 +20,7 @@ const (
 	ItemOver                   // the places in queues of a session that may be over are looked at, as early
 )
 
-// Item is a piece of work that is due. The order of items is the law of language.md 2: by tick, then by line, then by
+// Item is a piece of work that is due. The order of items is the law of language.md: by tick, then by line, then by
 // server, then by age. (Leases that end come before every item of a tick; see World.Settle.)
 type Item struct {
 	Tick   Tick

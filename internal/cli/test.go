@@ -60,7 +60,7 @@ nothing to test.`,
 		Example: `  dlock test
   dlock test --run pause
   dlock test --update scenarios
-  dlock test docs/tour.md`,
+  dlock test docs/tutorial.md`,
 		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			args, documents := splitDocuments(args)

@@ -41,7 +41,7 @@ func eachSchedule(t *testing.T, dir string, judge func(t *testing.T, text string
 }
 
 // Every file of testdata/rules pins a sentence of docs/language.md, which its name and its comment give. Its claims were
-// worked out from the sentence by hand; a vacuous one would pin nothing.
+// model-labelled from that rule; a vacuous one would pin nothing.
 func TestRulesOfTheLanguage(t *testing.T) {
 	eachSchedule(t, "rules", func(t *testing.T, _ string, file *study.File) {
 		t.Helper()

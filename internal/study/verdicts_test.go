@@ -13,9 +13,9 @@ import (
 )
 
 // Every file of testdata/verdicts is a schedule after a report about a real lock. The verdicts in the comments at its end were
-// worked out by hand from the language and then compared with the program; where the two differed, the rule that decides was
+// model-labelled from the language and then compared with the program; where the two differed, the rule that decides was
 // looked up before either was changed. They are whole: what a verdict does not name is not there.
-func TestVerdictsWorkedOutByHand(t *testing.T) {
+func TestModelLabelledVerdicts(t *testing.T) {
 	eachSchedule(t, "verdicts", func(t *testing.T, text string, file *study.File) {
 		t.Helper()
 		text = strings.ReplaceAll(text, "\r\n", "\n")

@@ -77,7 +77,7 @@ func (w *World) Run(name string, lets ...study.Value) *study.Run {
 	}
 }
 
-// PauseWorld is the schedule of docs/language.md section 1.
+// PauseWorld is the schedule of docs/language.md.
 func PauseWorld(fencing engine.Fencing) *World {
 	w := NewWorld("A", "B")
 	w.P.Settings.Fencing = fencing
