@@ -14,7 +14,7 @@ import (
 func TestVocabularyIsWhole(t *testing.T) {
 	known := map[string]bool{}
 	literals := map[string]bool{}
-	for _, file := range []string{"tree.go", "items.go", "formula.go"} {
+	for _, file := range []string{"grammar.go", "parse_items.go", "parse_formula.go"} {
 		grammar, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)

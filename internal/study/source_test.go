@@ -8,8 +8,8 @@ import (
 func TestWitnessTextDoesNotDependOnLayout(t *testing.T) {
 	witness := func(text string) string {
 		t.Helper()
-		for _, c := range exploreText(t, text, Options{}).Classes {
-			if w := c.Witness; w != nil && w.InPlace {
+		for _, w := range exploreText(t, text, Options{}).Smallest {
+			if w.InPlace {
 				return w.Source
 			}
 		}
@@ -23,11 +23,11 @@ at (any 6..9) A write "A"
 explore "e" {
 expect sometimes unlocked-write
 }
-run "other" {
+explore "other" {
 }
 `
 	want := witness(text)
-	for _, r := range [][2]string{{"expect ", "expect\t"}, {"clock ", "clock\t"}, {"run ", "run"}, {") ", ")"}, {"\n", "\r\n"}, {"# A", "\ufeff# A"}} {
+	for _, r := range [][2]string{{"expect ", "expect\t"}, {"clock ", "clock\t"}, {"explore ", "explore"}, {") ", ")"}, {"\n", "\r\n"}, {"# A", "\ufeff# A"}} {
 		if got := witness(strings.ReplaceAll(text, r[0], r[1])); got != want {
 			t.Errorf("%q: got\n%s\nwant\n%s", r[1], got, want)
 		}
