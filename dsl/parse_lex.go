@@ -29,7 +29,7 @@ const (
 	tokBad
 )
 
-// definition hands the token kinds to participle. The scanner is written by hand because a table of regular expressions
+// definition hands the token kinds to participle. The scanner is custom code because a table of regular expressions
 // costs several times the rest of the parse.
 type definition struct{}
 

@@ -3,6 +3,7 @@ package cli
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -79,7 +80,11 @@ func TestReadmeSetUp(t *testing.T) {
 	}
 	_, setUp, _ := strings.Cut(string(text), "```sh\n")
 	setUp, _, _ = strings.Cut(setUp, "```")
-	if want := doc.Examples[0].Command + "\ngo test ./...\n"; setUp != want {
+	first := slices.IndexFunc(doc.Examples, func(e doctest.Example) bool { return e.Command != "" })
+	if first < 0 {
+		t.Fatal("README.md shows no command")
+	}
+	if want := doc.Examples[first].Command + "\ngo test ./...\n"; setUp != want {
 		t.Errorf("the first block is\n%s\nand not what is shown below it, and the tests:\n%s", setUp, want)
 	}
 	mod, err := os.ReadFile(filepath.Join("..", "..", "go.mod"))

@@ -14,7 +14,7 @@ import (
 	"dlock/internal/testutil/effort"
 )
 
-// said is a random schedule that is told twice: with steps, uses and lists of clients, and written out by hand.
+// said is a random schedule that is told twice: with steps, uses and lists of clients, and expanded.
 type said struct {
 	rng         *rand.Rand
 	short, long strings.Builder
@@ -181,7 +181,7 @@ func record(v reflect.Value, b *strings.Builder) {
 	}
 }
 
-// A file with steps and lists of clients runs as the file that somebody writes out by hand.
+// A file with steps and lists of clients runs as its expansion.
 func TestStepsAreTheirLines(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(effort.Of(1000)) {
@@ -211,7 +211,7 @@ func TestStepsAreTheirLines(t *testing.T) {
 	}
 }
 
-// Counting the members of a family with steps gives what walking them gives, and what the file gives that is written out by hand.
+// Counting the members of a family with steps gives what walking them gives, and what the file gives that is expanded.
 func TestStepsInFamilies(t *testing.T) {
 	t.Parallel()
 	sums := func(e *Explore) string {
@@ -244,7 +244,7 @@ func TestStepsInFamilies(t *testing.T) {
 		found++
 		byHand := exploreText(t, long, Options{Jobs: 1})
 		if a, b, c := sums(walked), sums(counted), sums(byHand); a != b || b != c {
-			t.Fatalf("seed %d: walked %s\ncounted %s\nby hand %s\n%s", seed, a, b, c, short)
+			t.Fatalf("seed %d: walked %s\ncounted %s\nexpanded %s\n%s", seed, a, b, c, short)
 		}
 		for i, w := range counted.Smallest {
 			if w.Harm != byHand.Smallest[i].Harm || w.Source != "" && byHand.Smallest[i].Source != "" && w.InPlace != byHand.Smallest[i].InPlace {

@@ -10,7 +10,7 @@ import (
 	"dlock/internal/study"
 )
 
-// World builds programs by hand, so that these tests need neither a parser nor a compiler.
+// World builds programs directly, so that these tests need neither a parser nor a compiler.
 type World struct{ P engine.Program }
 
 // NewWorld gives a world of five servers in which nothing happens yet.
