@@ -85,11 +85,7 @@ func (a *Auditor) judge(rec *engine.Record, into *Report) {
 	a.findCrashes(rec)
 
 	for l := range NumLaws {
-		if judge := rules[l].judge; judge != nil {
-			judge(a, rec, into)
-		} else {
-			a.single(l, rec, into)
-		}
+		rules[l].judge(a, rec, into)
 	}
 
 	a.measure(rec, into)

@@ -23,9 +23,7 @@ const (
 	NumLaws
 )
 
-// rule describes a law: its word, what it protects, its letter in a map of cells, its place among the laws where there is
-// room for one (1 is the gravest), and what has to happen before it can be broken. The law is judged by a function of its own,
-// or, if one event breaks it whatever else happened, by a test of that event.
+// rule describes a law, with the function that judges a record by it.
 type rule struct {
 	name  string
 	kind  Kind
@@ -33,13 +31,8 @@ type rule struct {
 	rank  int
 	needs Need
 	judge func(*Auditor, *engine.Record, *Report)
-	event *eventRule
 	of    func(*engine.Program) bool // whether a schedule has what the law is about; nil: each has
 }
-
-// eventRule is for a law that the single event breaks: of the events that are about it, those that break it. It may look at
-// what an event has when it happens, not at when its answer is heard.
-type eventRule struct{ about, breaks func(*engine.Event) bool }
 
 var rules = [NumLaws]rule{
 	Overlap:       {name: "overlap", kind: Safety, sign: 'O', rank: 4, needs: SharedServer, judge: (*Auditor).overlap},
@@ -89,7 +82,7 @@ type Need uint8
 
 // The needs.
 const (
-	AnEvent      Need = iota // one that the law is about
+	AnEvent      Need = iota // no law has this need
 	SharedServer             // requests of two clients at one server
 	TwoAskers                // two clients that ask for the lock
 	TwoBelievers             // the same, or clients that assume that they have it
@@ -118,32 +111,3 @@ func (l Law) Needs() Need { return rules[l].needs }
 
 // Rank orders the laws for a place that has room for one: harm to the data is 1, then come the lock's own laws, then the rest.
 func (l Law) Rank() int { return rules[l].rank }
-
-// About tells whether an event by itself can break the law; no event can if the law looks at more than one.
-func (l Law) About(e *engine.Event) bool { return rules[l].event != nil && rules[l].event.about(e) }
-
-// OfOneEvent lists the laws that an event can break by itself.
-func OfOneEvent() []Law {
-	var out []Law
-	for l := range NumLaws {
-		if rules[l].event != nil {
-			out = append(out, l)
-		}
-	}
-	return out
-}
-
-// BrokenBy tells whether an event by itself breaks the law.
-func (l Law) BrokenBy(e *engine.Event) bool { return l.About(e) && rules[l].event.breaks(e) }
-
-// single judges a law that one event breaks. Counted in events.
-func (a *Auditor) single(l Law, rec *engine.Record, into *Report) {
-	for i := range rec.Events {
-		e := &rec.Events[i]
-		if l.BrokenBy(e) && into.found(l) {
-			f := breach(l, e.At.Tick)
-			f.Line, f.Client, f.Token, f.Index = e.Line, e.Client, e.Token, int32(i)
-			into.Findings = append(into.Findings, f)
-		}
-	}
-}

@@ -47,12 +47,12 @@ func (a *Auditor) sumUp(rec *engine.Record, into *Report) {
 	for i, p := range into.Parts {
 		r, lock := &p.Report, speaksFor(into.Parts, i)
 		for l := range NumLaws {
-			if rules[l].event == nil && (lock || ofResource(l)) {
+			if lock || ofResource(l) {
 				into.Counts[l] += r.Counts[l]
 			}
 		}
 		for _, f := range r.Findings {
-			if rules[f.Law].event != nil || !lock && !ofResource(f.Law) {
+			if !lock && !ofResource(f.Law) {
 				continue
 			}
 			if f = p.whole(f); f.Law.Needs() == Retry && rec.AskedLast(f.Index) != f.Lock {
@@ -75,11 +75,6 @@ func (a *Auditor) sumUp(rec *engine.Record, into *Report) {
 		for _, h := range r.Holders {
 			h.Lock = p.Record.Lock
 			into.Holders = append(into.Holders, h)
-		}
-	}
-	for l := range NumLaws {
-		if rules[l].event != nil { // an event is judged once, whatever it is about
-			a.single(l, rec, into)
 		}
 	}
 	into.Counts[Starvation] = 0
@@ -159,7 +154,7 @@ func (p *Part) whole(f Finding) Finding {
 // PartOf gives the resource and its lock that a finding is about, and the finding as it is there. Both are nil where there is one lock
 // and one resource, and for what a single event breaks.
 func (r *Report) PartOf(f *Finding) (*Part, *Finding) {
-	if rules[f.Law].event != nil || f.Of < 0 || int(f.Of) >= len(r.Parts) {
+	if f.Of < 0 || int(f.Of) >= len(r.Parts) {
 		return nil, nil
 	}
 	p := r.Parts[f.Of]

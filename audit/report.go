@@ -24,7 +24,7 @@ type Finding struct {
 	Of      int32       // the resource, for laws about writes
 	Token   int64       // the token of the write, grant or promise
 	Applied int64       // the higher token that was there before (stale-write, token-regress, refused-holder); done-twice: that of the time before
-	Index   int32       // into Record.Writes for stale-write, unlocked-write, done-twice, refused-holder and the vanished write of lost-update; Promises for overlap (the later one); Grants for token-regress; Trials for starvation and deadlock; Attempts for orphan; Events for a law that one event breaks
+	Index   int32       // into Record.Writes for stale-write, unlocked-write, done-twice, refused-holder and the vanished write of lost-update; Promises for overlap (the later one); Grants for token-regress; Trials for starvation and deadlock; Attempts for orphan
 	By      int32       // lost-update: the write that made it vanish; overlap: the earlier promise; stale-write: the write with the higher token; done-twice: the time before
 }
 

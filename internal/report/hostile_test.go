@@ -8,6 +8,8 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
+	"dlock/internal/analysis/matrix"
+	matrixreport "dlock/internal/analysis/matrix/report"
 	"dlock/internal/report/family"
 	"dlock/internal/report/page"
 	"dlock/internal/report/words"
@@ -50,7 +52,7 @@ func outputs(f *study.File, o words.Options) map[string]func(w io.Writer) error 
 		}
 	}
 	labels := []string{f.Script.File, f.Script.Title}
-	grid := &family.Grid{Columns: labels, Rows: []family.GridRow{{Name: f.Script.File, Cells: []family.GridCell{{Final: hostile}, {Note: hostile}}}}}
+	grid := &matrix.Grid{Columns: labels, Rows: []matrix.Row{{Name: f.Script.File, Cells: []matrix.Cell{{Final: hostile}, {Note: hostile}}}}}
 	quiet := o
 	quiet.Quiet = true
 	return map[string]func(w io.Writer) error{
@@ -58,7 +60,7 @@ func outputs(f *study.File, o words.Options) map[string]func(w io.Writer) error 
 		"quiet":      func(w io.Writer) error { return Transcript(w, f, quiet) },
 		"sweeps":     func(w io.Writer) error { return family.SweepText(w, f, o) },
 		"compare":    func(w io.Writer) error { return family.Compare(w, runs, labels, o) },
-		"matrix":     func(w io.Writer) error { return family.Matrix(w, grid, o) },
+		"matrix":     func(w io.Writer) error { return matrixreport.Print(w, grid, o) },
 		"list":       func(w io.Writer) error { return List(w, []*dsl.Script{f.Script}, o.Terminal) },
 		"explain":    func(w io.Writer) error { return Explain(w, dsl.CodePage{Code: "D001", Text: hostile}, o.Terminal) },
 		"json":       func(w io.Writer) error { return JSON(w, []*study.File{f}) },
@@ -66,7 +68,7 @@ func outputs(f *study.File, o words.Options) map[string]func(w io.Writer) error 
 		"markdown":   func(w io.Writer) error { return Markdown(w, f, o) },
 		"compare.md": func(w io.Writer) error { return family.CompareMarkdown(w, runs, labels, o) },
 		"sweeps.md":  func(w io.Writer) error { return family.SweepMarkdown(w, f, o) },
-		"matrix.md":  func(w io.Writer) error { return family.MatrixMarkdown(w, grid, o) },
+		"matrix.md":  func(w io.Writer) error { return matrixreport.Markdown(w, grid, o) },
 		"diagnostics": func(w io.Writer) error {
 			return Diagnostics(w, hostileDiagnostics(), hostileSources(), o.Terminal)
 		},

@@ -59,9 +59,8 @@ func verifyOlder(name, saved string, e *enclosure.Enclosure, file *study.File, l
 	}
 	switch {
 	case d != nil:
-		reason := strings.NewReplacer("the golden has no trace, and ", "", "the golden", "the transcript").Replace(d.What)
-		return fmt.Sprintf("FAIL  %s differs from what its schedule prints, %s\n      In its results: %s\n"+
-			"      Somebody changed it, or dlock has corrected this result since (docs/upgrading.md).\n", name, lines, page.Safe(reason)), false, nil
+		return fmt.Sprintf("FAIL  %s differs from what its schedule prints, %s\n      Read as a golden: %s\n"+
+			"      Somebody changed it, or dlock has corrected this result since (docs/upgrading.md).\n", name, lines, page.Safe(d.What)), false, nil
 	case !checked:
 		return "", false, fmt.Errorf("%s is in an older format and states no result that can be compared; its text differs %s", name, lines)
 	default:

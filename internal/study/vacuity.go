@@ -29,7 +29,6 @@ const (
 	noAsker
 	nothingShared
 	noWorkGranted
-	noSuchEvent
 	noSameEffect
 	oneTruth
 )
@@ -52,7 +51,6 @@ func (v vacuity) String() string {
 		"nobody ever asked for the lock",
 		"no two clients asked one server and no write arrived",
 		"no client that was granted the lock ever wrote",
-		"nobody did what the law is about",
 		"no effect was asked for twice",
 		"the condition is the same in every cell",
 	}[v]
@@ -118,8 +116,6 @@ func (j *judge) unbreakable(l audit.Law) vacuity {
 		}
 	}
 	switch l.Needs() {
-	case audit.AnEvent:
-		return reason(!slices.ContainsFunc(j.rec.Events, func(e engine.Event) bool { return l.About(&e) }), noSuchEvent)
 	case audit.SharedServer:
 		return reason(!j.sharedServer(), noSharedServer)
 	case audit.TwoBelievers:

@@ -56,7 +56,7 @@ func TestEveryLawIsWorded(t *testing.T) {
 	for _, l := range words.Laws() {
 		f := findings[l]
 		f.Law = l
-		if want, own := wants[l]; !own && l.Needs() != audit.AnEvent {
+		if want, own := wants[l]; !own {
 			t.Errorf("%s has no sentence", l)
 		} else if got := Tell(blame(f, audit.FaultNone)).Finding(&f); own && got != want {
 			t.Errorf("%s: %s", l, got)

@@ -13,7 +13,6 @@ import (
 // in it. docs/laws.md has the definitions; the tests hold its verdicts against the audit's on whole records.
 type monitor struct {
 	bound   bool
-	alone   []audit.Law // that one event can break
 	regress engine.Tick // the earliest breach of token-regress that is known since then: it may lie in the past
 	events  int32       // since the state that the walk began at
 	poll    engine.Tick // the last tick at which a retry or a watchdog asked or is to ask; -1 for none
@@ -37,7 +36,7 @@ func (o *monitor) stepOf(w int64) int32 { return int32(w >> o.locks) }
 
 func (s *Search) newMonitor() monitor {
 	locks := s.p.LockCount()
-	return monitor{bound: s.bound, alone: audit.OfOneEvent(), regress: engine.Forever, locks: locks, granted: make([]uint64, locks)}
+	return monitor{bound: s.bound, regress: engine.Forever, locks: locks, granted: make([]uint64, locks)}
 }
 
 // begin begins at a state: what the record holds then is not news.
@@ -90,11 +89,6 @@ func (o *monitor) look(m *walk.Walk, rec *engine.Record) Laws {
 	var broken Laws
 	for ; o.seen < len(rec.Events); o.seen++ {
 		e := &rec.Events[o.seen]
-		for _, l := range o.alone {
-			if l.BrokenBy(e) {
-				broken |= 1 << l
-			}
-		}
 		switch {
 		case e.Outcome == engine.Accepted, e.Outcome == engine.Performed && e.Reason == engine.ReasonNone:
 			broken |= o.accepted(m, rec.Program, &rec.Writes[e.Index])
