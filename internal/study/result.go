@@ -64,6 +64,8 @@ type Run struct {
 	Settings []Value // every setting, in the language's order
 	// SetsHorizon tells whether the file or the command line sets the horizon.
 	SetsHorizon bool
+	// familySetsHorizon is SetsHorizon for a witness, whose headline does not repeat the horizon.
+	familySetsHorizon bool
 	// Cutoff is set if the horizon decided a result.
 	Cutoff *rerun.Cutoff
 	// OwnOrder tells that the schedule leaves the order within a tick open, and only that of the file was played.

@@ -167,6 +167,7 @@ func (w *witnesses) member(at *place, cost search.Cost, law audit.Law) (*Witness
 		return nil, err
 	}
 	r := &Run{Name: w.plan.Name, Line: w.plan.Line, Settings: b.Settings(), Lets: b.Lets(), Record: rec, Audit: audit.Judge(rec)}
+	r.familySetsHorizon = b.SetsHorizon()
 	wit := &Witness{Law: law, Choices: w.chosen(at.Choice), Away: cost.Away, Harm: cost.Harm, Run: r}
 	if law < audit.NumLaws {
 		w.write(wit, at.Choice)

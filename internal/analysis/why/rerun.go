@@ -5,7 +5,6 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/sim/horizon"
 	"dlock/internal/sim/rerun"
 	"dlock/internal/study"
 )
@@ -33,7 +32,7 @@ func (t *trials) play(ctx context.Context, c Change) *study.Run {
 	}
 	var cost int64
 	again, err := rerun.Await(ctx, func() (again *study.Run) {
-		again, cost = changed(t.run, &c)
+		again, cost = t.run.Rerun(c.apply(t.run.Record.Program))
 		return again
 	})
 	if err != nil {
@@ -41,7 +40,7 @@ func (t *trials) play(ctx context.Context, c Change) *study.Run {
 		return nil
 	}
 	t.work += cost
-	if again == nil || again.Inconclusive() {
+	if again == nil {
 		t.counts[c] = nil
 		t.out.Undecided++
 		return nil
@@ -49,28 +48,6 @@ func (t *trials) play(ctx context.Context, c Change) *study.Run {
 	counts := again.Audit.Counts // a copy, so that the report can be freed
 	t.counts[c] = &counts
 	return again
-}
-
-// changed runs a schedule with a change, and returns the cost too. A default horizon grows with the story, as it would if the file had the
-// change; there is no run if the story then does not end within the engine's limits.
-func changed(run *study.Run, c *Change) (again *study.Run, cost int64) {
-	play := func(p *engine.Program) *study.Run {
-		rec := engine.Run(p)
-		r := &study.Run{Name: run.Name, Line: run.Line, Record: rec, Audit: audit.Judge(rec)}
-		cost += rerun.Cost(rec, r.Audit)
-		return r
-	}
-	p := c.apply(run.Record.Program)
-	if r := play(p); run.SetsHorizon || run.Cutoff != nil || r.Inconclusive() || !horizon.Reached(r.Record) {
-		return r, cost
-	}
-	// That record is dropped even if the horizon stays, since the simulation for the horizon needs as much memory.
-	h, covered := horizon.Default(p, 0)
-	if !covered {
-		return nil, cost + rerun.MaxCost
-	}
-	again = play(horizon.With(p, max(h, p.Settings.Horizon)))
-	return again, cost + rerun.HorizonCost(again.Record, again.Audit)
 }
 
 // helps reports whether a law is kept with a change, and whether that is known. It is cheaper than add, since it compares no events.

@@ -146,11 +146,10 @@ func (t *Teller) told(b *engine.Belief) string {
 // howLate says how a client lost the lock before its write landed.
 func (t *Teller) howLate(w *engine.WriteOp) string {
 	who := t.Client(w.Client)
-	why, end := t.holdEnd(w.Client, w.Applied.Tick, w.Token)
-	if why == "" {
+	s, end := t.holdEnd(t.named(w.Client), w.Client, w.Applied.Tick, w.Token)
+	if s == "" {
 		return who + " wrote with token " + words.Number(w.Token) + " although a higher token was in use"
 	}
-	s := t.named(w.Client, why)
 	if end != engine.Forever && t.Paused(w.Client, end) {
 		s += " while " + who + " was paused"
 	}
@@ -220,7 +219,7 @@ func (t *Teller) refused(final string, i int32) string {
 	w := &t.Record.Writes[i]
 	who := t.Client(w.Client)
 	s := final + ". "
-	if why, end := t.holdEnd(w.Client, w.Applied.Tick, w.Token); why != "" && end != engine.Forever && t.Writers[i].Refused == nil &&
+	if why, end := t.holdEnd(pronoun, w.Client, w.Applied.Tick, w.Token); why != "" && end != engine.Forever && t.Writers[i].Refused == nil &&
 		!t.Audit.Holds(w.Client, w.Applied.Tick) {
 		s += t.howLate(w) + ". "
 	}

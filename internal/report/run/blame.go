@@ -40,17 +40,15 @@ func (t *Teller) blame() string {
 	case audit.FaultLock:
 		return t.lockFault()
 	case audit.FaultTokens:
-		return "The fault is in the tokens: the lock's numbers do not rise from grant to grant, so no fence can rely on them" + t.regressed() + "." +
-			t.advice(study.TokensOrdered)
+		return "The fault is in the tokens: the lock's numbers do not rise from grant to grant, so no fence can rely on them" + t.regressed() + "." + t.advice()
 	case audit.FaultResource:
 		return words.Join([]string{t.innocent(), t.resourceFault(), numbers}, " ")
 	case audit.FaultIntrusion:
-		return words.Join([]string{t.innocent(), "No write was stale.", t.intrusion() + t.advice(study.FenceAtRead, study.FenceAtGrant, study.GuardVersion), numbers}, " ")
+		return words.Join([]string{t.innocent(), "No write was stale.", t.intrusion() + t.advice(), numbers}, " ")
 	case audit.FaultSnapshot:
-		return words.Join([]string{t.innocent(), "No write was stale.", t.snapshotFault() +
-			t.advice(study.FenceAtRead, study.FenceAtGrant, study.GuardVersion), numbers}, " ")
+		return words.Join([]string{t.innocent(), "No write was stale.", t.snapshotFault() + t.advice(), numbers}, " ")
 	case audit.FaultRepeat:
-		return words.Join([]string{t.innocent(), t.repeated() + t.advice(study.GuardOnce), numbers}, " ")
+		return words.Join([]string{t.innocent(), t.repeated() + t.advice(), numbers}, " ")
 	case audit.FaultBypass:
 		return words.Join([]string{t.bypass(), t.turnedAway(), numbers}, " ")
 	}
@@ -121,8 +119,8 @@ func (t *Teller) intrusion() string {
 		s = "The fault is a write without the lock: " + t.landed(lost) + " at " + words.Tick(lost.Applied.Tick)
 	}
 	s += " while " + t.Client(by.Client) + " held the lock"
-	if why := t.lostHold(lost.Client, lost.Applied.Tick, lost.Token); why != "" {
-		s += " (" + t.named(lost.Client, why) + ")"
+	if why, _ := t.holdEnd(t.named(lost.Client), lost.Client, lost.Applied.Tick, lost.Token); why != "" {
+		s += " (" + why + ")"
 	}
 	if t.Settings().Fencing != engine.FencingOff {
 		s += ". A token check on writes does not see that"
@@ -130,14 +128,16 @@ func (t *Teller) intrusion() string {
 	return s + "."
 }
 
-// advice names those of some remedies that keep the very same schedule from doing harm. Each has been tried.
-func (t *Teller) advice(about ...study.Remedy) string {
+// advice names the remedies that keep the very same schedule from doing harm. Each has been tried.
+func (t *Teller) advice() string {
+	if t.remedies == nil {
+		return ""
+	}
 	fence := ""
 	if t.Settings().Fencing == engine.FencingOff {
 		fence = "fencing on and "
 	}
-	helps := study.Remedies(&study.Run{Record: t.Record, Audit: t.Audit})
-	has := func(r study.Remedy) bool { return slices.Contains(about, r) && slices.Contains(helps, r) }
+	has := func(r study.Remedy) bool { return slices.Contains(t.remedies(), r) }
 	var with []string
 	switch {
 	case has(study.FenceAtRead) && has(study.FenceAtGrant):

@@ -3,7 +3,6 @@ package run
 import (
 	"math"
 	"slices"
-	"strings"
 
 	"dlock/audit"
 	"dlock/engine"
@@ -15,87 +14,96 @@ import (
 // because says in a clause what led to a finding, "" where the finding says so itself or where it is not known. It looks one
 // step back; `dlock why` goes back further.
 func (t *Teller) because(f *audit.Finding) string {
+	clause, aside := t.cause(f)
+	if aside != "" {
+		return " (" + aside + ")"
+	}
+	return clause
+}
+
+// cause returns either a clause that continues the finding's sentence, or an aside to put in parentheses.
+func (t *Teller) cause(f *audit.Finding) (clause, aside string) {
 	switch f.Law {
 	case audit.Overlap:
-		return t.ofOverlap(f)
+		return "", t.ofOverlap(f)
 	case audit.DoubleHold:
 		if o := t.OverlapOf(f); o != nil {
-			return t.ofOverlap(o)
+			return "", t.ofOverlap(o)
 		}
 		for i := range t.Record.Attempts {
 			a := &t.Record.Attempts[i]
 			if a.Need > 0 && int(a.Need) < t.Settings().Quorum && a.Cast.Tick <= f.T && (a.Client == f.Client || a.Client == f.Other) {
-				return ", because " + t.Client(a.Client) + " counted to " + words.Number(a.Need) + " of " + words.Number(t.Settings().Servers) + " votes"
+				return ", because " + t.Client(a.Client) + " counted to " + words.Number(a.Need) + " of " + words.Number(t.Settings().Servers) + " votes", ""
 			}
 		}
 		if set := t.Settings(); set.Permits > 1 && set.Quorum*(set.Permits+1) <= set.Servers*set.Permits {
-			return ", because " + words.Number(set.Quorum) + " of " + words.Number(set.Servers) + " votes are too few for " + words.Count(set.Permits, "permit")
+			return ", because " + words.Number(set.Quorum) + " of " + words.Number(set.Servers) + " votes are too few for " + words.Count(set.Permits, "permit"), ""
 		}
 		if 2*t.Settings().Quorum > t.Settings().Servers {
-			return "" // any two quorums share a server; its overlap is beyond those that are listed
+			return "", "" // any two quorums share a server; its overlap is beyond those that are listed
 		}
-		return ", because " + words.Number(t.Settings().Quorum) + " of " + words.Number(t.Settings().Servers) + " votes are no majority"
+		return ", because " + words.Number(t.Settings().Quorum) + " of " + words.Number(t.Settings().Servers) + " votes are no majority", ""
 	case audit.DoubleBelief:
 		for _, c := range [...]int32{f.Client, f.Other} {
 			if b := t.Assumed(c, engine.Moment{Tick: f.T + 1}); b != nil {
-				return "; " + t.Client(c) + " believes it without a grant since " + words.Tick(b.Start.Tick)
+				return "; " + t.Client(c) + " believes it without a grant since " + words.Tick(b.Start.Tick), ""
 			}
 		}
 		for _, c := range [...]int32{f.Other, f.Client} {
 			if c >= 0 && int(c) < len(t.Record.Program.Clients) && !t.Audit.Holds(c, f.T) {
-				return words.Prefixed(", though ", t.ofClient(c, f.T, math.MaxInt64)) + words.Prefixed("; ", t.forgotRelease(c, f.T))
+				return words.Prefixed(", though ", t.ofClient(c, f.T, math.MaxInt64)) + words.Prefixed("; ", t.forgotRelease(c, f.T)), ""
 			}
 		}
 		if o := t.OverlapOf(f); o != nil {
-			return t.ofOverlap(o)
+			return "", t.ofOverlap(o)
 		}
 	case audit.StaleWrite:
 		if w := t.UnlockedWrite(f.Index); w != nil {
-			return words.Prefixed(", though ", t.ofClient(w.Client, w.Applied.Tick, w.Token))
+			return words.Prefixed(", though ", t.ofClient(w.Client, w.Applied.Tick, w.Token)), ""
 		}
 	case audit.DoneTwice:
-		return t.whyAgain(f)
+		return t.whyAgain(f), ""
 	case audit.LostUpdate:
 		w := facts.At(t.Record.Writes, f.By)
 		if w == nil {
-			return ""
+			return "", ""
 		}
 		if r := t.LastRead(w); r != nil {
-			return ", read at " + words.Tick(r.Applied.Tick)
+			return ", read at " + words.Tick(r.Applied.Tick), ""
 		}
 		if w.Base == 0 {
-			return ", since it had read nothing"
+			return ", since it had read nothing", ""
 		}
-		return ", its own write"
+		return ", its own write", ""
 	case audit.TokenRegress:
-		return t.wiped(f)
+		return t.wiped(f), ""
 	case audit.RefusedHolder:
 		if facts.At(t.Record.Writes, f.Index) == nil || f.Applied <= f.Token {
-			return ""
+			return "", ""
 		}
 		if when, ok := t.Applied(f.Index, f.Applied); ok {
-			return ", applied at " + words.Tick(when)
+			return ", applied at " + words.Tick(when), ""
 		}
 	case audit.Starvation, audit.Deadlock:
-		return t.lastRefusal(f) + t.takenSince(f)
+		return t.lastRefusal(f) + t.takenSince(f), ""
 	case audit.Orphan:
-		return t.neverHeard(f)
+		return t.neverHeard(f), ""
 	}
-	return ""
+	return "", ""
 }
 
-// ofOverlap says how the first lease of an overlap came to an end too early for its client. Only because asks it, with the
+// ofOverlap says how the first lease of an overlap came to an end too early for its client. Only cause asks it, with the
 // overlap that belongs to its finding.
 func (t *Teller) ofOverlap(f *audit.Finding) string {
 	if q := facts.At(t.Record.Promises, f.Index); q != nil && !slices.ContainsFunc(t.Record.Leases, func(l engine.Lease) bool { return l.Promise == f.Index }) {
 		if t.LetInAgain(q) {
-			return " (at " + words.Tick(q.Start.Tick) + " " + t.Client(q.Client) + ", which asks under the owner id of that lease, was let into it)"
+			return "at " + words.Tick(q.Start.Tick) + " " + t.Client(q.Client) + ", which asks under the owner id of that lease, was let into it"
 		}
 		if t.Settings().OwnerCheck {
-			return " (" + t.Client(q.Client) + " asks under the owner id of that lease)"
+			return t.Client(q.Client) + " asks under the owner id of that lease"
 		}
-		return " (at " + words.Tick(q.Start.Tick) + " " + t.Client(q.Client) + " renewed a lease that was not its own, and " + words.Server(f.Server) +
-			" did not check the owner)"
+		return "at " + words.Tick(q.Start.Tick) + " " + t.Client(q.Client) + " renewed a lease that was not its own, and " + words.Server(f.Server) +
+			" did not check the owner"
 	}
 	for i := range t.Record.Leases {
 		l := &t.Record.Leases[i]
@@ -105,22 +113,22 @@ func (t *Teller) ofOverlap(f *audit.Finding) string {
 		where, when, lease := words.Server(l.Server), words.Tick(l.End.Tick), t.Client(l.Client)+"'s lease"
 		switch l.Ended {
 		case engine.ByRestart:
-			return " (" + where + " forgot " + lease + " when it came up at " + when + ")"
+			return where + " forgot " + lease + " when it came up at " + when
 		case engine.ByRevoke:
-			return " (" + lease + " was revoked by force at " + when + ")"
+			return lease + " was revoked by force at " + when
 		case engine.BySteal:
-			return " (" + lease + " was stolen at " + when + ")"
+			return lease + " was stolen at " + when
 		case engine.ByTakeover:
-			return " (at " + when + " " + t.taker(l) + " judged " + lease + " to be over)"
+			return "at " + when + " " + t.taker(l) + " judged " + lease + " to be over"
 		case engine.ByRelease:
 			if other := t.Releaser(l); other != engine.None {
-				return " (at " + when + " " + t.Client(other) + ", which shares the owner id of " + lease + ", released it)"
+				return "at " + when + " " + t.Client(other) + ", which shares the owner id of " + lease + ", released it"
 			}
 		case engine.ByOther:
-			return " (at " + when + " another client freed " + lease + ", and " + where + " did not check the owner)"
+			return "at " + when + " another client freed " + lease + ", and " + where + " did not check the owner"
 		case engine.RanOut:
 			if p := facts.At(t.Record.Promises, f.By); p != nil && l.End.Before(p.End) {
-				return " (by " + where + "'s own clock " + lease + " was over at " + when + ")"
+				return "by " + where + "'s own clock " + lease + " was over at " + when
 			}
 		}
 	}
@@ -164,24 +172,20 @@ func (t *Teller) ranAhead(client int32, l *engine.Lease) string {
 
 // ofClient says how a client lost the lock, with its name in the sentence.
 func (t *Teller) ofClient(client int32, when engine.Tick, token int64) string {
-	why, end := t.holdEnd(client, when, token)
+	why, end := t.holdEnd(t.named(client), client, when, token)
 	if why == "" || end == engine.Forever {
 		return ""
 	}
-	return t.named(client, why)
+	return why
 }
 
-// named puts a client's name into a clause that speaks of "it".
-func (t *Teller) named(client int32, why string) string {
-	who := t.Client(client)
-	s := strings.Replace(strings.Replace(why, "its lease", who+"'s lease", 1), "its owner id", who+"'s owner id", 1)
-	if strings.HasPrefix(s, "its session") {
-		s = who + "'s" + strings.TrimPrefix(s, "its")
-	}
-	if strings.HasPrefix(s, "it ") {
-		s = who + strings.TrimPrefix(s, "it")
-	}
-	return s
+// mention is how a clause refers to a client: as its subject, and as a possessive.
+type mention struct{ it, its string }
+
+var pronoun = mention{"it", "its"}
+
+func (t *Teller) named(client int32) mention {
+	return mention{t.Client(client), t.Client(client) + "'s"}
 }
 
 // forgotRelease says of a client that believes to the end, although it lives, that it never released.
@@ -266,25 +270,16 @@ func (t *Teller) neverHeard(f *audit.Finding) string {
 
 // whole is a finding with its cause and the lines of the file that it is about.
 func (t *Teller) whole(f *audit.Finding) string {
-	s, why := t.Finding(f), t.because(f)
-	lines := t.LinesOf(f)
 	var named []string
-	for _, l := range lines {
+	for _, l := range t.LinesOf(f) {
 		if name := words.PlaceOf(t.Record.Program, l).String(); !slices.Contains(named, name) {
 			named = append(named, name)
 		}
 	}
-	var where string
-	switch len(named) {
-	case 0:
-		return s + why
-	case 1:
-		where = "line " + named[0]
-	default:
-		where = "lines " + words.List(named, "and")
+	if len(named) == 0 {
+		return t.Finding(f) + t.because(f)
 	}
-	if strings.HasPrefix(why, " (") { // one pair of parentheses for both
-		return s + strings.TrimSuffix(why, ")") + "; " + where + ")"
-	}
-	return s + why + " (" + where + ")"
+	clause, aside := t.cause(f)
+	where := words.Plural(len(named), "line ", "lines ") + words.List(named, "and")
+	return t.Finding(f) + clause + " (" + words.Join([]string{aside, where}, "; ") + ")"
 }

@@ -144,26 +144,26 @@ func (t *Teller) stillAsking(f *audit.Finding) string {
 
 // lostHold says why a client that writes at a tick no longer holds the lock, or never did.
 func (t *Teller) lostHold(client int32, when engine.Tick, token int64) string {
-	why, _ := t.holdEnd(client, when, token)
+	why, _ := t.holdEnd(pronoun, client, when, token)
 	return why
 }
 
 // holdEnd says how the hold ended that a write at a tick leans on, and when; the tick is Forever if nothing is known.
-func (t *Teller) holdEnd(client int32, when engine.Tick, token int64) (string, engine.Tick) {
+func (t *Teller) holdEnd(who mention, client int32, when engine.Tick, token int64) (string, engine.Tick) {
 	if t.Shares(client, when) {
-		return "it only shares the lock", engine.Forever
+		return who.it + " only shares the lock", engine.Forever
 	}
 	l := t.LossOf(client, when, token)
 	switch {
 	case !l.Granted && t.GrantedLater(client, when):
 		if l.Voted {
-			return "it had not yet heard that it was granted the lock", engine.Forever
+			return who.it + " had not yet heard that it was granted the lock", engine.Forever
 		}
-		return "it was not yet granted the lock", engine.Forever
+		return who.it + " was not yet granted the lock", engine.Forever
 	case l.Voted:
-		return "it never heard that it was granted the lock", engine.Forever
+		return who.it + " never heard that it was granted the lock", engine.Forever
 	case !l.Granted:
-		return "it was never granted the lock", engine.Forever
+		return who.it + " was never granted the lock", engine.Forever
 	case l.Lease == nil:
 		return "", engine.Forever
 	}
@@ -173,27 +173,27 @@ func (t *Teller) holdEnd(client int32, when engine.Tick, token int64) (string, e
 	switch l.Lease.Ended {
 	case engine.RanOut:
 		if l.Lease.Session != 0 {
-			return t.sessionRanOut(l.Lease), l.Lease.End.Tick
+			return t.sessionRanOut(who, l.Lease), l.Lease.End.Tick
 		}
-		why = "its lease" + on + " ran out"
+		why = who.its + " lease" + on + " ran out"
 	case engine.ByRelease:
-		why = "it had released the lock"
+		why = who.it + " had released the lock"
 		if l.Releaser != engine.None {
-			why = t.Client(l.Releaser) + ", which shares its owner id, released the lock"
+			why = t.Client(l.Releaser) + ", which shares " + who.its + " owner id, released the lock"
 		}
 	case engine.ByRevoke:
-		why = "its lease" + on + " was revoked"
+		why = who.its + " lease" + on + " was revoked"
 	case engine.ByRestart:
 		if where == "" {
 			where = "the servers"
 		}
-		why = where + " forgot its lease"
+		why = where + " forgot " + who.its + " lease"
 	case engine.BySteal:
-		why = "its lease" + on + " was stolen"
+		why = who.its + " lease" + on + " was stolen"
 	case engine.ByTakeover:
-		why = "its lease" + on + " was taken over"
+		why = who.its + " lease" + on + " was taken over"
 	case engine.ByOther:
-		why = "another client freed its lease" + on
+		why = "another client freed " + who.its + " lease" + on
 	default:
 		return "", engine.Forever
 	}

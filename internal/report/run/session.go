@@ -198,8 +198,8 @@ func (t *Teller) unawareOf(client int32, locks uint16, at engine.Moment) string 
 }
 
 // sessionRanOut says that a lease ended with its session, and which locks did, if there are several.
-func (t *Teller) sessionRanOut(l *engine.Lease) string {
-	s := "its " + t.sessionName(l.Session, l.Client) + " ran out at " + words.Tick(l.End.Tick)
+func (t *Teller) sessionRanOut(who mention, l *engine.Lease) string {
+	s := who.its + " " + t.sessionName(l.Session, l.Client) + " ran out at " + words.Tick(l.End.Tick)
 	if t.part == nil {
 		return s
 	}

@@ -1,6 +1,8 @@
 package run
 
 import (
+	"sync"
+
 	"dlock/engine"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
@@ -39,9 +41,12 @@ type Teller struct {
 	parts  []*Teller // for each resource, where there are several
 	part   *part     // of one of these
 	cutoff string
+	// remedies is supplied by the study; it is nil in the teller of a part.
+	remedies func() []study.Remedy
 }
 
 // Tell gives the teller of a run.
 func Tell(r *study.Run) *Teller {
-	return &Teller{Trace: facts.New(r.Record, r.Audit), parts: tellParts(r), cutoff: Cutoff(r.Cutoff, r.Record.Program.Clients)}
+	return &Teller{Trace: facts.New(r.Record, r.Audit), parts: tellParts(r), cutoff: Cutoff(r.Cutoff, r.Record.Program.Clients),
+		remedies: sync.OnceValue(r.Remedies)}
 }
