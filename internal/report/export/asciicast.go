@@ -1,10 +1,8 @@
 package export
 
 import (
-	"bytes"
 	"encoding/json"
 	"io"
-	"slices"
 	"strings"
 
 	"dlock/engine"
@@ -82,24 +80,6 @@ func printed(title string, t *run.Teller, r *study.Run) (head string, rows []str
 	for _, said := range t.Verdicts() {
 		below.Para(page.Say(said))
 	}
-	lines, plain := strings.SplitAfter(text(&events, on), "\n"), strings.Split(text(&events, page.Terminal{Width: castWidth}), "\n")
-	from := slices.IndexFunc(plain, func(l string) bool { return strings.HasPrefix(strings.TrimLeft(l, " "), "tick ") }) + 1
-	if from == 0 { // nothing happens
-		return strings.Join(lines, ""), nil, text(&below, on)
-	}
-	ticks := strings.Index(plain[from-1], "tick ") + len("tick ")
-	for i, line := range lines[from:] {
-		if begin := plain[from+i]; strings.TrimSpace(begin[:min(ticks, len(begin))]) == "" && len(rows) > 0 { // a folded row goes on
-			rows[len(rows)-1] += line
-		} else {
-			rows = append(rows, line)
-		}
-	}
-	return strings.Join(lines[:from], ""), rows, text(&below, on)
-}
-
-func text(p *page.Page, on page.Terminal) string {
-	var b bytes.Buffer
-	_ = p.Print(&b, on) // a buffer takes everything
-	return b.String()
+	chunks := events.Chunks(on)
+	return chunks[0], chunks[1:], strings.Join(below.Chunks(on), "")
 }

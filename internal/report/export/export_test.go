@@ -226,3 +226,9 @@ func TestRecordingsHaveAMarkerForEachTick(t *testing.T) {
 		}
 	}
 }
+
+func text(p *page.Page, on page.Terminal) string {
+	var b strings.Builder
+	_ = p.Print(&b, on) // a builder cannot fail
+	return b.String()
+}

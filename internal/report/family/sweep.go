@@ -200,24 +200,12 @@ func acquires(script *dsl.Script, client string, such func(*dsl.Step) bool) bool
 	if script == nil {
 		return false
 	}
-	var in func(steps []*dsl.Step) bool
-	in = func(steps []*dsl.Step) bool {
-		for _, s := range steps {
-			if s.Verb == dsl.Acquire && s.Actor.Client == client && such(s) {
-				return true
-			}
-			for _, b := range s.Outcomes {
-				if in(b.Steps) {
-					return true
-				}
-			}
+	for s := range script.AllSteps() {
+		if s.Verb == dsl.Acquire && s.Actor.Client == client && such(s) {
+			return true
 		}
-		return false
 	}
-	if in(script.Steps) {
-		return true
-	}
-	return slices.ContainsFunc(script.Blocks, func(b *dsl.Block) bool { return in(b.Steps) })
+	return false
 }
 
 // cellTable shows the cells of a sweep of one dimension, a row each, and tells whether its headings are signs.

@@ -39,10 +39,28 @@ func (p *Page) Print(w io.Writer, on Terminal) error {
 	return t.w.Flush()
 }
 
+// Chunks returns what Print writes, split before each row of a table. There is always at least one chunk.
+func (p *Page) Chunks(on Terminal) []string {
+	var chunks []string
+	var b strings.Builder
+	t := printer{w: bufio.NewWriter(&b), width: on.Columns(), palette: on.Palette}
+	t.beforeRow = func() {
+		_ = t.w.Flush() // a builder cannot fail
+		chunks = append(chunks, b.String())
+		b.Reset()
+	}
+	for i := range p.blocks {
+		t.block(&p.blocks[i], i == 0)
+	}
+	t.beforeRow()
+	return chunks
+}
+
 type printer struct {
-	w       *bufio.Writer // keeps its first error until Flush
-	width   int
-	palette *Palette
+	w         *bufio.Writer // keeps its first error until Flush
+	width     int
+	palette   *Palette
+	beforeRow func() // if set, called before each row of a table
 	// Reused for each line: a short command ends before the first GC, so every allocation touches new memory.
 	spans []Span
 	text  []byte

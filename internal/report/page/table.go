@@ -107,6 +107,9 @@ func (t *printer) table(g *Table) {
 	}
 	said := "" // the last name with a line of its own
 	for _, row := range g.rows {
+		if t.beforeRow != nil {
+			t.beforeRow()
+		}
 		if g.alone(row, widths[0]) {
 			if text := row[0][0].text; text != said {
 				t.path(before, row[0])

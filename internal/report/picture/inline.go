@@ -23,7 +23,6 @@ func Draw(scenes []*Scene) Drawing {
 	}
 	im := &image{inPage: true}
 	sc := newScale(all, im.begin(all), imageWidth-margin)
-	var said []string
 	var d Drawing
 	for i, s := range scenes {
 		shown := *s
@@ -33,14 +32,11 @@ func Draw(scenes []*Scene) Drawing {
 			d.Top = top.pixels()
 		}
 		d.Bottom = bottom.pixels()
-		said = append(said, s.Title)
 	}
 	im.key(all) // one for all, since a page covers what lies between the lanes
 	im.tail(all)
-	var b strings.Builder
-	_ = im.write(&b, "", strings.Join(said, " "), "") // a builder takes everything
 	// Only attributes have plain quotes. In JSON the double ones take twice the room.
-	d.SVG, d.Scale = strings.ReplaceAll(b.String(), `"`, `'`), sc.points()
+	d.SVG, d.Scale = strings.ReplaceAll(im.document("", ""), `"`, `'`), sc.points()
 	return d
 }
 

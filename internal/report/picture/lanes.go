@@ -151,7 +151,7 @@ func (d *drawing) stretch(b Bar, y length, class string) {
 	if from >= to {
 		return
 	}
-	d.add(`<line x1="%s" y1="%s" x2="%s" y2="%s" class="%s"><title>%s</title></line>`, from, y, to, y, class, clean(b.Text))
+	d.shape("line", b.Text, `x1="%s" y1="%s" x2="%s" y2="%s" class="%s"`, from, y, to, y, class)
 }
 
 // flows draws what goes from a lane to another one: straight down if it takes no time.

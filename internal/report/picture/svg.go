@@ -65,15 +65,16 @@ func SVG(w io.Writer, title string, scenes []*Scene) error {
 		im.scene(s, newScale(s, im.begin(s), imageWidth-margin))
 		said += " " + strings.Join(append([]string{s.Title}, s.Says...), " ")
 	}
-	return im.write(w, `xmlns="http://www.w3.org/2000/svg" `, said, "<style>"+palette+"</style>\n<rect class=\"bg\" width=\"100%\" height=\"100%\"/>\n")
+	head := "\n<title>" + clean(strings.TrimSpace(said)) + "</title>\n<style>" + palette + "</style>\n<rect class=\"bg\" width=\"100%\" height=\"100%\"/>\n"
+	_, err := fmt.Fprintln(w, im.document(`xmlns="http://www.w3.org/2000/svg" `, head))
+	return err
 }
 
-// write puts an image into its frame, with what stands before its first mark.
-func (im *image) write(w io.Writer, space, title, before string) error {
+// document returns the svg element, with head before the first mark.
+func (im *image) document(namespace, head string) string {
 	high := im.y + margin
-	_, err := fmt.Fprintf(w, Begins+" %sviewBox=\"0 0 %s %s\" width=\"%s\" height=\"%s\" role=\"img\">\n<title>%s</title>\n%s%s</svg>\n",
-		space, imageWidth, high, imageWidth, high, clean(strings.TrimSpace(title)), before, im.body.String())
-	return err
+	return fmt.Sprintf(Begins+` %sviewBox="0 0 %s %s" width="%s" height="%s" role="img">%s%s</svg>`,
+		namespace, imageWidth, high, imageWidth, high, head, im.body.String())
 }
 
 // String writes a length in pixels.
@@ -88,7 +89,22 @@ func (l length) String() string {
 // clean makes text from outside harmless: control characters are spelled out, and markup is text.
 func clean(s string) string { return html.EscapeString(page.Safe(s)) }
 
-func (im *image) add(format string, args ...any) { fmt.Fprintf(&im.body, format+"\n", args...) }
+func (im *image) add(format string, args ...any) {
+	fmt.Fprintf(&im.body, format, args...)
+	if !im.inPage {
+		im.body.WriteByte('\n')
+	}
+}
+
+// shape adds an element with a tooltip. In a page the steps beside the image say the same, so the tooltip is left out.
+func (im *image) shape(tag, tooltip, format string, args ...any) {
+	attributes := fmt.Sprintf(format, args...)
+	if im.inPage {
+		im.add("<%s %s/>", tag, attributes)
+		return
+	}
+	im.add("<%s %s><title>%s</title></%s>", tag, attributes, clean(tooltip), tag)
+}
 
 // text writes one line whose baseline is at y.
 func (im *image) text(x, y length, class, s string) {
@@ -107,7 +123,7 @@ func (im *image) line(x1, y1, x2, y2 length, class string) {
 }
 
 func (im *image) rect(x, y, width, height length, class, says string) {
-	im.add(`<rect x="%s" y="%s" width="%s" height="%s" rx="2" class="%s"><title>%s</title></rect>`, x, y, max(width, pixel), height, class, clean(says))
+	im.shape("rect", says, `x="%s" y="%s" width="%s" height="%s" rx="2" class="%s"`, x, y, max(width, pixel), height, class)
 }
 
 func widthOf(s string) length { return length(page.Width(s)) * letter }
@@ -275,7 +291,7 @@ func (im *image) mark(x, y length, m Mark) {
 		im.text(x, y+4*pixel, "mid small on", m.Sign)
 		return
 	}
-	im.add(`<circle cx="%s" cy="%s" r="%s" class="%s"><title>%s</title></circle>`, x, y, markRadius, class, clean(m.Says))
+	im.shape("circle", m.Says, `cx="%s" cy="%s" r="%s" class="%s"`, x, y, markRadius, class)
 	im.text(x, y+4*pixel, "mid small"+on, m.Sign)
 }
 
@@ -299,7 +315,7 @@ func (im *image) flag(x, y length, n int, f Flag) {
 		class = "calm"
 	}
 	r := markRadius
-	im.add(`<path d="M%s %sl%s %sl%s %sl%s %sz" class="%s"><title>%s</title></path>`, x, y-r-pixel, r+pixel, r+pixel, -r-pixel, r+pixel, -r-pixel, -r-pixel,
-		class, clean(f.Name+": "+f.Says))
+	im.shape("path", f.Name+": "+f.Says, `d="M%s %sl%s %sl%s %sl%s %sz" class="%s"`, x, y-r-pixel, r+pixel, r+pixel, -r-pixel, r+pixel, -r-pixel, -r-pixel,
+		class)
 	im.text(x, y+4*pixel, "mid small on", strconv.Itoa(n))
 }

@@ -21,36 +21,50 @@ func (t *Teller) Happened(e *engine.Event) Happening {
 			h.Why = t.underway(e)
 		}
 	case engine.Unheard:
-		h.Why = t.unheard(e)
+		if e.Verb.Writes() {
+			h.Why = t.writeUnheard(e)
+		} else {
+			h.Why = "no answer comes: " + unheard(e)
+		}
 	default:
 		t.explain(e, s, &h)
 	}
-	if e.Outcome != engine.Sent && e.Sent < e.At.Tick {
-		h.Why = words.Join([]string{h.Why, sentAt(e)}, "; ")
-	}
-	if e.Heard != engine.Forever && e.Heard > e.At.Tick {
-		h.Why = words.Join([]string{h.Why, "heard at " + words.Tick(e.Heard)}, "; ")
+	h.repeatedWhy, h.Why = h.Why, timed(h.Why, e)
+	if heardLater(e) || h.repeatedWhy == "" {
+		h.repeatedWhy = h.Why
 	}
 	return h
 }
 
-func sentAt(e *engine.Event) string { return "sent at " + words.Tick(e.Sent) }
+// timed appends to a reason when the request was sent and when its answer was heard, if those are other ticks than the event's.
+func timed(why string, e *engine.Event) string {
+	if e.Outcome != engine.Sent && e.Sent < e.At.Tick {
+		why = words.Join([]string{why, "sent at " + words.Tick(e.Sent)}, "; ")
+	}
+	if heardLater(e) {
+		why = words.Join([]string{why, "heard at " + words.Tick(e.Heard)}, "; ")
+	}
+	return why
+}
+
+func heardLater(e *engine.Event) bool { return e.Heard != engine.Forever && e.Heard > e.At.Tick }
+
+// Unanswered describes the consequence of a request, other than a write, whose answer never comes.
+func Unanswered(e *engine.Event) string { return timed(unheard(e), e) }
 
 // unheard says what an answer that never comes leaves behind.
-func (t *Teller) unheard(e *engine.Event) string {
+func unheard(e *engine.Event) string {
 	switch e.Verb {
-	case engine.Append, engine.Write, engine.Do:
-		return t.writeUnheard(e)
 	case engine.Read:
-		return "no answer comes: its copy stays as it was"
+		return "its copy stays as it was"
 	case engine.Release:
-		return "no answer comes: it gave up the lock anyway"
+		return "it gave up the lock anyway"
 	case engine.Disconnect:
-		return "no answer comes: it gave up its session anyway"
+		return "it gave up its session anyway"
 	case engine.Connect:
-		return "no answer comes: it does not know of its session"
+		return "it does not know of its session"
 	default:
-		return "no answer comes: its belief does not change"
+		return "its belief does not change"
 	}
 }
 

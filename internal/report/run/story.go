@@ -25,6 +25,9 @@ type Happening struct {
 	By       *Teller       // who tells it: of several resources each has its own
 	Calm     bool          // beside the point: waiting
 	place    int32         // of its event among all of the run; -1 for a lease that ends
+
+	// repeatedWhy is Why for a row of repetitions: without a final "sent at", which differs from poll to poll.
+	repeatedWhy string
 }
 
 // maxBrief is how many columns a reason may take beside a line of source.
@@ -61,11 +64,7 @@ func (t *Teller) Story(most int) (lines []Happening, left int) {
 	if len(t.parts) > 0 {
 		return t.together(most)
 	}
-	type told struct {
-		line int
-		why  string // without the tick of the send, which differs from poll to poll
-	}
-	open := map[foldKey]told{} // the line that a repetition is told in
+	open := map[foldKey]int{} // the line that a repetition is told in
 	ends := inTime(t.leaseEnds(), t.placeEnds())
 	if t.part == nil && len(t.Record.Sessions) > 0 {
 		ends = inTime(ends, t.sessionEnds())
@@ -91,12 +90,11 @@ func (t *Teller) Story(most int) (lines []Happening, left int) {
 			lines = append(lines, h)
 			continue
 		}
-		why := strings.TrimSuffix(h.Why, "; "+sentAt(e))
-		if first, ok := open[key]; ok && first.why == why && lines[first.line].Outcome == h.Outcome && !t.interrupted(e, lines[first.line].To) {
-			lines[first.line].To, lines[first.line].Why = e.At.Tick, why
+		if first, ok := open[key]; ok && lines[first].repeatedWhy == h.repeatedWhy && lines[first].Outcome == h.Outcome && !t.interrupted(e, lines[first].To) {
+			lines[first].To, lines[first].Why = e.At.Tick, h.repeatedWhy
 			continue
 		}
-		open[key] = told{len(lines), why}
+		open[key] = len(lines)
 		lines = append(lines, h)
 	}
 	for _, e := range ends {

@@ -139,19 +139,6 @@ func about(text string) string {
 	return strings.TrimSpace(strings.Join(out, "\n"))
 }
 
-// untitled leaves out what a pointer would be told over a mark, which the steps say, and the line ends.
-func untitled(svg string) string {
-	var b strings.Builder
-	for part := range strings.SplitSeq(svg, "</title>") {
-		before, _, _ := strings.Cut(part, "<title>")
-		b.WriteString(before)
-	}
-	return strings.ReplaceAll(b.String(), "\n", "")
-}
-
-// closed ends what has nothing in it then.
-var closed = strings.NewReplacer("></rect>", "/>", "></circle>", "/>", "></path>", "/>", "></line>", "/>")
-
 // pictures draws a run. A long one has pictures that follow one another.
 func pictures(t *run.Teller, lines []run.Happening) []Picture {
 	var out []Picture
@@ -171,7 +158,7 @@ func pictures(t *run.Teller, lines []run.Happening) []Picture {
 			out = out[:len(out)-1] // it has no step of its own
 		}
 		d := picture.Draw(scenes)
-		out = append(out, Picture{SVG: closed.Replace(untitled(d.SVG)), From: next, Scale: d.Scale, Lanes: [2]float64{d.Top, d.Bottom}})
+		out = append(out, Picture{SVG: d.SVG, From: next, Scale: d.Scale, Lanes: [2]float64{d.Top, d.Bottom}})
 	}
 	return out
 }

@@ -35,16 +35,6 @@ func (t *Trace) MovedOthers(e *engine.Event) bool {
 	return others > 0 && own < t.Settings().Quorum
 }
 
-// BeliefAt gives the belief in which a client is at an event of its own, nil if it does not believe.
-func (t *Trace) BeliefAt(e *engine.Event) *engine.Belief {
-	for _, i := range Places(t.Beliefs, e.Client) {
-		if b := &t.Record.Beliefs[i]; b.Start.Before(e.At) && e.At.Before(b.End) {
-			return b
-		}
-	}
-	return nil
-}
-
 // Believes tells whether a client believes at a moment that it holds the lock.
 func (t *Trace) Believes(client int32, m engine.Moment) bool {
 	for i := range t.Record.Beliefs {

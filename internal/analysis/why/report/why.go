@@ -116,10 +116,11 @@ func (t *explainer) answers(p *page.Page, answers []why.Answer, full bool) {
 		asked = append(asked, a.Law)
 		s := t.capital(t.Broken(&a.Finding)) + "."
 		if a.Count > 1 {
-			s += " This is one of " + words.Number(a.Count) + "."
+			which := "one"
 			if a.First {
-				s = strings.Replace(s, "is one of", "is the first of", 1)
+				which = "the first"
 			}
+			s += " This is " + which + " of " + words.Number(a.Count) + "."
 			if a.Next != engine.Forever {
 				s += " `--at " + words.Number(a.Next) + "` explains the next one."
 			}
@@ -253,10 +254,8 @@ func (t *explainer) sentence(e *engine.Event) string {
 		return t.clause(e, &h) + ": it " + h.Why
 	case e.Verb == engine.Notice, e.Verb == engine.Assume:
 		return t.clause(e, &h)
-	case e.Outcome == engine.Unheard:
-		if why, ok := strings.CutPrefix(h.Why, "no answer comes: "); ok {
-			return h.Who + " hears no answer to its " + h.What + ": " + why
-		}
+	case e.Outcome == engine.Unheard && !e.Verb.Writes():
+		return h.Who + " hears no answer to its " + h.What + ": " + run.Unanswered(e)
 	}
 	return words.Join([]string{t.clause(e, &h), h.Why}, ": ")
 }
@@ -293,16 +292,12 @@ func (t *explainer) clause(e *engine.Event, h *run.Happening) string {
 		return who + " releases a lock that another owner has"
 	case e.Verb == engine.Release && e.Outcome == engine.Expired:
 		return who + " releases " + lock + " too late"
-	case (e.Verb == engine.ServerClock || e.Verb == engine.ClientClock) && h.Outcome == "frozen":
-		return "the " + numbered(who, "clock of "+who+" stops", "clocks of "+who+" stop")
-	case strings.HasPrefix(h.What, "clock rate"):
-		return "the " + numbered(who, "clock of "+who+" runs", "clocks of "+who+" run") + " at" + strings.TrimPrefix(h.What, "clock")
 	case e.Verb == engine.ServerClock || e.Verb == engine.ClientClock:
-		return "the " + numbered(who, "clock", "clocks") + " of " + who + " " + numbered(who, h.Outcome, strings.TrimSuffix(h.Outcome, "s")) + strings.TrimPrefix(h.What, "clock")
+		return t.clockChange(e, who)
 	case e.Verb == engine.ServerCrash:
-		return who + numbered(who, " goes down", " go down")
+		return who + t.numbered(e, " goes down", " go down")
 	case e.Verb == engine.ServerRestart:
-		return who + numbered(who, " comes up (", " come up (") + h.What + ")"
+		return who + t.numbered(e, " comes up (", " come up (") + h.What + ")"
 	case e.Verb == engine.ServerRevoke:
 		return lock + " on " + who + " is freed"
 	case e.Verb == engine.ResourceForget:
@@ -320,9 +315,23 @@ func (t *explainer) clause(e *engine.Event, h *run.Happening) string {
 	}
 }
 
-// numbered picks the word for one server or the one for several.
-func numbered(who, one, several string) string {
-	if strings.ContainsAny(who, " .") {
+func (t *explainer) clockChange(e *engine.Event, who string) string {
+	clock := t.numbered(e, "the clock of ", "the clocks of ") + who
+	switch s := t.Step(e.Step); {
+	case s.ClockStop:
+		return clock + t.numbered(e, " stops", " stop")
+	case s.ClockRate != engine.Rate{}:
+		return clock + t.numbered(e, " runs", " run") + " at rate " + s.ClockRate.String()
+	case s.ClockBy < 0:
+		return clock + t.numbered(e, " jumps ", " jump ") + words.Number(s.ClockBy)
+	default:
+		return clock + t.numbered(e, " jumps +", " jump +") + words.Number(s.ClockBy)
+	}
+}
+
+// numbered picks the singular or the plural for the actors of an event.
+func (t *explainer) numbered(e *engine.Event, one, several string) string {
+	if e.Client < 0 && len(t.Servers(t.Step(e.Step))) > 1 {
 		return several
 	}
 	return one
