@@ -131,7 +131,7 @@ linters:
         - shadow # err in an inner scope is the language's own idiom
     misspell:
       locale: UK
-      ignore-rules: [aquire, color, colors] # the first is what people type; pages and tests show it
+      ignore-rules: [aquire, color, colors, prioritized] # the first is what people type; pages and tests show it
     nolintlint:
       require-explanation: true
       require-specific: true
@@ -183,6 +183,9 @@ linters:
       - linters: [forbidigo]
         path: ^internal/(cli|web/serve)/
         text: 'time\.'
+      # Schedules in tests repeat words on purpose: `acquire ttl ttl`.
+      - linters: [dupword]
+        path: _test\.go$
       # A test that ranges over cases by index or ignores a parameter of a table's function reads well enough.
       - linters: [revive]
         path: _test\.go$

@@ -1,4 +1,3 @@
-//nolint:staticcheck // it tests the deprecated names
 package compile_test
 
 import (

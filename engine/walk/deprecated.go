@@ -1,4 +1,3 @@
-//nolint:staticcheck // it implements the deprecated names
 package walk
 
 import (
@@ -12,6 +11,7 @@ func init() { walkhook.New = func() any { return machineAdapter{New()} } }
 // machineAdapter gives a Walk the signatures of engine.Machine's deprecated methods, which know one lock and one resource.
 type machineAdapter struct{ *Walk }
 
+// SetFields copies Machine's deprecated fields into the walk.
 func (a machineAdapter) SetFields(marks [2]int64, beliefsAside bool) {
 	if a.p == nil || a.whole {
 		return
@@ -22,6 +22,7 @@ func (a machineAdapter) SetFields(marks [2]int64, beliefsAside bool) {
 	}
 }
 
+// Fields returns the values of Machine's deprecated fields.
 func (a machineAdapter) Fields() (marks [2]int64, beliefsAside bool) {
 	if a.p == nil || a.whole {
 		return marks, false
@@ -29,17 +30,21 @@ func (a machineAdapter) Fields() (marks [2]int64, beliefsAside bool) {
 	return [2]int64{engine.MarkGranted: a.Granted[0], engine.MarkAccepted: a.Accepted[0]}, a.beliefsAside
 }
 
+// Look returns the next fork.
 func (a machineAdapter) Look() engine.Fork {
 	f := a.Walk.Look()
 	return engine.Fork{Kind: engine.ForkKind(f.Kind), N: f.N, Hole: f.Hole, First: f.First, Tick: f.Tick, Orders: f.Orders}
 }
 
+// Take takes one branch of a fork.
 func (a machineAdapter) Take(f engine.Fork, branch int) {
 	a.Walk.Take(Fork{Kind: ForkKind(f.Kind), N: f.N, Hole: f.Hole, First: f.First, Tick: f.Tick, Orders: f.Orders}, branch)
 }
 
+// Holds reports whether a client holds the first lock.
 func (a machineAdapter) Holds(client int32) bool { return a.Walk.Holds(client, 0) }
 
+// Final returns the first resource's value.
 func (a machineAdapter) Final() int32 { return a.Walk.Final(0) }
 
 // Settle also reports, at the end, the attempts that only a release could still have saved.

@@ -104,7 +104,7 @@ func layoutDifference(text, formatted string) (line int, reason string) {
 	switch {
 	case strings.TrimSpace(got) == "" && (standard != "" || want[i] == ""):
 		reason = "an extra blank line"
-	case got == standard && got == have[i]:
+	case have[i] == standard:
 		reason = "no line break at the end of the file"
 	case got == standard:
 		reason = "the file mixes LF and CRLF line ends"

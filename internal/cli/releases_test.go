@@ -42,6 +42,7 @@ func stored(t *testing.T, name string) string {
 
 func TestReleasedGoldens(t *testing.T) {
 	eachRelease(t, func(t *testing.T, _ string) {
+		t.Helper()
 		if code, out, errs := invoke(t, "test"); code != 0 {
 			t.Errorf("exit code %d\n%s%s", code, out, errs)
 		}
@@ -55,6 +56,7 @@ func TestReleasedGoldens(t *testing.T) {
 // Old parts and checkpoints give the output of a fresh search. Work is repeated only with a notice.
 func TestReleasedPartsAndCheckpoints(t *testing.T) {
 	eachRelease(t, func(t *testing.T, release string) {
+		t.Helper()
 		resliced := map[string]string{"cff75b5": "other slices"}[release]
 		for _, tt := range []struct{ family, mergeNotice, resumeNotice string }{
 			{"split", "", ""},

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"math/big"
 	"slices"
-	"time"
+	"time" //nolint:depguard // only after an interrupt, whose moment is not deterministic either
 
 	"dlock/audit"
 	"dlock/dsl"

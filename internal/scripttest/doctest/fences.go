@@ -42,6 +42,7 @@ type fenceRecorder struct {
 	fences []*fence
 }
 
+// Open records where a fence starts.
 func (r *fenceRecorder) Open(parent ast.Node, reader text.Reader, pc parser.Context) (ast.Node, parser.State) {
 	line, _ := reader.Position()
 	node, state := r.BlockParser.Open(parent, reader, pc)
@@ -51,6 +52,7 @@ func (r *fenceRecorder) Open(parent ast.Node, reader text.Reader, pc parser.Cont
 	return node, state
 }
 
+// Continue records the body of a fence when it closes.
 func (r *fenceRecorder) Continue(node ast.Node, reader text.Reader, pc parser.Context) parser.State {
 	state := r.BlockParser.Continue(node, reader, pc)
 	if block, ok := node.(*ast.CodeBlock); ok && state&parser.Close != 0 {
