@@ -1,23 +1,44 @@
 package walk
 
 import (
-	"slices"
-
 	"dlock/engine"
+	"dlock/internal/sim/feature"
 )
 
-// Mergeable tells whether snapshots know all that a program's states consist of. If not, its members are walked one by one: where
-// a client restarts, where somebody waits in a queue or a claim asks who overtakes whom, where a lock has permits or is shared, where
-// askers judge leases by what they have seen, where an acquire has a quorum of its own, steals or gives up, where there are sessions,
-// where a request names its owner id, and where a block tells a lock that was taken from one that has run out.
+// What snapshots cover. List a feature only once its state is saved and restored.
+var (
+	mergedProgram = feature.Allow[engine.Program]("Settings", "Clients", "Owners", "Texts", "Effects", "Roots", "Steps", "Blocks", "Messages",
+		"ServerIDs", "Lines", "Locks", "Resources", "LockIDs", "Whole", "Holes", "Ties")
+	mergedSettings = feature.Allow[engine.Settings]("Servers", "Quorum", "Fencing", "FenceAt", "Leases", "Handback", "Tokens", "Validity",
+		"Margin", "Judge", "LockDelay", "Reentrant", "OwnerCheck", "Permits", "Initial", "Waiting", "QueueGrace", "Horizon")
+	mergedSteps = feature.Steps{
+		Verbs: []engine.Verb{engine.Acquire, engine.Renew, engine.Release, engine.Read, engine.Append, engine.Write, engine.Do, engine.Check,
+			engine.Notice, engine.Pause, engine.Crash, engine.WatchdogStop, engine.Assume, engine.ClientClock, engine.ServerCrash,
+			engine.ServerRestart, engine.ServerClock, engine.ServerRevoke, engine.ResourceForget, engine.Cut, engine.Heal},
+		Guards: engine.GuardVersion | engine.GuardLock | engine.GuardBefore | engine.GuardOnce,
+		Fields: feature.Allow[engine.Step]("Line", "Repeat", "Verb", "Client", "Lock", "Of", "At", "K", "Last", "TTL", "Servers", "Resource",
+			"Also", "Afresh", "Retry", "RetryUntil", "RetryPlus", "Watchdog", "Owner", "Recreate", "Text", "If", "Guards", "Before", "BeforePlus",
+			"PauseFor", "PauseUntil", "UntilPlus", "Messages", "ClockBy", "ClockStop", "ClockRate", "Restart", "Frozen", "Blocks", "Hole"),
+	}
+)
+
+// Mergeable reports whether snapshots cover the whole state of a program. If not, its members are walked one by one.
 func Mergeable(p *engine.Program) bool {
 	for lock := range int32(p.LockCount()) {
-		if set := p.SettingsOf(lock); set.Judge == engine.JudgeObserved || set.Permits > 1 {
+		if s := p.SettingsOf(lock); mergedSettings.Unsupported(s) != "" || !mergedValues(s) {
 			return false
 		}
 	}
-	return len(p.Sessions) == 0 && !p.Fairness && !slices.ContainsFunc(p.Steps, func(s engine.Step) bool {
-		return s.Verb == engine.ClientRestart || s.Quorum != 0 || s.Steal || s.GiveUp > 0 || s.As || s.Shared
-	}) &&
-		!slices.ContainsFunc(p.Blocks, func(b engine.Block) bool { return (b.On>>engine.Taken^b.On>>engine.Expired)&1 != 0 })
+	for i := range p.Steps {
+		if s := &p.Steps[i]; mergedSteps.Unsupported(p, s) != "" || s.If > engine.CondValid || s.Restart > engine.RestartWiped {
+			return false
+		}
+	}
+	return mergedProgram.Unsupported(p) == ""
+}
+
+// mergedValues bounds the values of settings, so that a new word of an old setting is unsupported too.
+func mergedValues(s *engine.Settings) bool {
+	return s.Permits <= 1 && s.Judge <= engine.JudgeCallerTTL && s.Fencing <= engine.FencingStrict && s.FenceAt <= engine.FenceAtGrant &&
+		s.Handback <= engine.HandbackOff && s.Tokens <= engine.TokensOrdered && s.Waiting <= engine.ByQueue
 }
