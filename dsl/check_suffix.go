@@ -29,10 +29,8 @@ func (it *item) kind() (kind, once string) {
 		kind = "retry"
 	case it.Wait != nil:
 		kind = "wait"
-	case it.Watchdog != nil:
-		kind = "watchdog"
-	case it.Keep != nil:
-		kind = "keepalive"
+	case it.Number != nil:
+		kind = it.Number.Word
 	case it.As != nil:
 		kind = "as"
 	case it.Recreate != "":
@@ -231,10 +229,8 @@ func (c *checker) item(s *Step, it *item) {
 			c.endless(until.Expr, untilHint)
 			s.Wait.Until = c.time(until)
 		}
-	case it.Watchdog != nil:
-		s.Watchdog = c.number(it.Watchdog)
-	case it.Keep != nil:
-		s.Watchdog = c.number(it.Keep)
+	case it.Number != nil:
+		*numberSuffixOf(it.Number.Word).slot(s) = c.number(it.Number.N)
 	case it.As != nil && it.As.Text[0] != '"': // a fault that has been reported
 	case it.As != nil:
 		s.As = unquote(it.As.Text)

@@ -26,7 +26,7 @@ var topicGroups = []struct {
 }{
 	{"laws", "law", lawTopics},
 	{"verbs", "verb", verbTopics()},
-	{"after a verb", "after a verb", suffixTopics},
+	{"after a verb", "after a verb", slices.Concat(suffixTopics, numberSuffixTopics())},
 	{"outcomes", "outcome", outcomeTopics},
 	{"settings", "setting", settingTopics()},
 	{"lines", "line", lineTopics},

@@ -12,33 +12,36 @@ type (
 	item struct {
 		Pos      lexer.Position
 		EndPos   lexer.Position
-		Text     *quoted    // "A"
-		TTL      *ttl       // ttl N, ttl none
-		On       []*servers // on s1 s3..s5
-		Quorum   *quorum    // quorum N, quorum answered
-		Shared   string     // shared
-		Steal    string     // steal
-		GiveUp   *moment    // give up +N
-		Afresh   string     // afresh
-		Retry    *retry     // retry every K [until T]
-		Wait     *wait      // wait [until T] [every K], in any order
-		Watchdog *expr      // watchdog every K
-		Keep     *expr      // keepalive every K
-		As       *ownerID   // as "id"
-		Recreate string     // recreate
-		If       *word      // if checked, if valid
-		Guard    *guard     // guard before T, guard version, guard lock
-		Arrives  *message   // arrives T or never [at s3]
-		Reply    *message   // reply T or lost [from s3]
-		For      *expr      // for N
-		Until    *moment    // until T
-		Stop     string     // stop
-		Lose     string     // empty, wiped
-		Frozen   string     // frozen
-		To       *word      // to WORD
-		Rate     *expr      // rate 3/2
-		Jump     *jump      // +20, -5, any -3..3
-		Unknown  string     // any other word or number
+		Text     *quoted      // "A"
+		TTL      *ttl         // ttl N, ttl none
+		On       []*servers   // on s1 s3..s5
+		Quorum   *quorum      // quorum N, quorum answered
+		Shared   string       // shared
+		Steal    string       // steal
+		GiveUp   *moment      // give up +N
+		Afresh   string       // afresh
+		Retry    *retry       // retry every K [until T]
+		Wait     *wait        // wait [until T] [every K], in any order
+		Number   *suffixValue // a row of numberSuffixes
+		As       *ownerID     // as "id"
+		Recreate string       // recreate
+		If       *word        // if checked, if valid
+		Guard    *guard       // guard before T, guard version, guard lock
+		Arrives  *message     // arrives T or never [at s3]
+		Reply    *message     // reply T or lost [from s3]
+		For      *expr        // for N
+		Until    *moment      // until T
+		Stop     string       // stop
+		Lose     string       // empty, wiped
+		Frozen   string       // frozen
+		To       *word        // to WORD
+		Rate     *expr        // rate 3/2
+		Jump     *jump        // +20, -5, any -3..3
+		Unknown  string       // any other word or number
+	}
+	suffixValue struct {
+		Word string
+		N    *expr
 	}
 	ttl struct {
 		None string
@@ -112,11 +115,20 @@ func (it *item) Parse(lex *lexer.PeekingLexer) error {
 	case "+", "-", "any":
 		it.Jump = new(jump)
 		err = it.Jump.Parse(lex)
-	case "ttl", "on", "quorum", "give", "retry", "wait", "watchdog", "keepalive", "as", "if", "guard", "arrives", "reply", "for", "until", "to", "rate":
+	case "ttl", "on", "quorum", "give", "retry", "wait", "as", "if", "guard", "arrives", "reply", "for", "until", "to", "rate":
 		lex.Next()
 		err = it.parseRest(lex, first.Value)
 	default:
-		switch {
+		switch suffix := numberSuffixOf(first.Value); {
+		case suffix != nil:
+			lex.Next()
+			it.Number = &suffixValue{Word: suffix.word}
+			if suffix.second != "" {
+				err = expect(lex, suffix.second)
+			}
+			if err == nil {
+				it.Number.N, err = parseExpr(lex)
+			}
 		case first.Type == tokString:
 			it.Text = &quoted{Pos: first.Pos, Text: lex.Next().Value}
 		case first.Type == tokIdent || first.Type == tokHyphen || first.Type == tokInt || first.Type == tokServer:
@@ -159,10 +171,6 @@ func (it *item) parseRest(lex *lexer.PeekingLexer, first string) (err error) {
 		}
 	case "wait":
 		it.Wait, err = parseWait(lex)
-	case "watchdog":
-		it.Watchdog, err = parseEvery(lex)
-	case "keepalive":
-		it.Keep, err = parseEvery(lex)
 	case "as":
 		t := lex.Peek()
 		if t.Type != tokString && t.Type != tokIdent {

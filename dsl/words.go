@@ -47,7 +47,11 @@ func statementWords() []string {
 
 // suffixWords can stand after a verb.
 func suffixWords() []string {
-	return []string{"ttl", "shared", "on", "quorum", "steal", "give up", "retry", "wait", "watchdog", "as", "recreate", "if", "guard", "arrives", "reply", "for", "until", "from", "stop", "empty", "wiped", "frozen", "rate", "afresh"}
+	words := []string{"ttl", "shared", "on", "quorum", "steal", "give up", "retry", "wait", "watchdog", "as", "recreate", "if", "guard", "arrives", "reply", "for", "until", "from", "stop", "empty", "wiped", "frozen", "rate", "afresh"}
+	for _, page := range numberSuffixTopics() {
+		words = append(words, page.name)
+	}
+	return words
 }
 
 // isLanguageWord tells whether w is a word of the language. Which of them cannot be names is in reserved.go.

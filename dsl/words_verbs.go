@@ -40,6 +40,37 @@ const (
 	partChange  = "change" // of a clock, either way
 )
 
+// numberSuffix is a suffix of one or two words and a formula. The parser, the checker and the help follow from its row.
+type numberSuffix struct {
+	word, second string // verbRule.suffixes lists it by word
+	slot         func(*Step) *Expr
+	page         topic // none if word is also a verb, whose page explains both
+}
+
+var numberSuffixes = []numberSuffix{
+	{word: "watchdog", second: "every", slot: func(s *Step) *Expr { return &s.Watchdog }},
+	{word: "keepalive", second: "every", slot: func(s *Step) *Expr { return &s.Watchdog }},
+}
+
+func numberSuffixOf(word string) *numberSuffix {
+	for i := range numberSuffixes {
+		if numberSuffixes[i].word == word {
+			return &numberSuffixes[i]
+		}
+	}
+	return nil
+}
+
+func numberSuffixTopics() []topic {
+	var pages []topic
+	for i := range numberSuffixes {
+		if page := numberSuffixes[i].page; page.name != "" {
+			pages = append(pages, page)
+		}
+	}
+	return pages
+}
+
 var verbRules = [...]verbRule{
 	{verb: Acquire, by: byClient, of: ofLocks, outcomes: []string{"granted", "denied"},
 		suffixes: []string{"ttl", "shared", "on", "quorum", "steal", "give up", "retry", "wait", "watchdog", "as", "afresh", partArrives, partReply},

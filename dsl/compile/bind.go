@@ -1,6 +1,7 @@
 package compile
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -8,84 +9,21 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
+	"dlock/internal/source/stepfield"
 )
 
-// fieldKind is which number of a step or message an expression gives.
-type fieldKind uint8
-
-const (
-	fieldAt fieldKind = iota
-	fieldEvery
-	fieldLast
-	fieldTTL
-	fieldQuorum
-	fieldGiveUp
-	fieldRetry
-	fieldLook
-	fieldRetryUntil
-	fieldWatchdog
-	fieldBefore
-	fieldPauseFor
-	fieldPauseUntil
-	fieldClockBy
-	fieldClockRate
-	fieldClockPer
-	fieldMessage
-)
-
-// String names the number as a diagnostic does.
-func (k fieldKind) String() string {
-	return [...]string{"the tick", `"every"`, "the last tick", "the ttl", "the quorum", `"give up"`, `"retry every"`, `"wait every"`, `the tick after "until"`,
-		`"watchdog every"`, `the tick after "before"`, "the pause", `the tick after "until"`, "the clock's jump", "the rate", "what the rate is divided by", "the message's tick"}[k]
-}
-
-// least is the smallest that the number may be.
-func (k fieldKind) least() engine.Tick {
-	switch k {
-	case fieldEvery, fieldRetry, fieldLook, fieldWatchdog, fieldQuorum, fieldGiveUp, fieldClockRate, fieldClockPer:
-		return 1
-	case fieldClockBy:
-		return -MaxTick
-	default:
-		return 0
+// bounds returns the smallest and the largest value of a number.
+func bounds(k stepfield.Kind) (lo, hi engine.Tick) {
+	row := k.Field()
+	if hi = cmp.Or(row.Max, MaxTick); row.Signed {
+		return -hi, hi
 	}
-}
-
-// most is the largest that the number may be.
-func (k fieldKind) most() engine.Tick {
-	if k == fieldClockRate || k == fieldClockPer {
-		return engine.MaxRate
-	}
-	return MaxTick
-}
-
-// tooSmall is the hint where the number is below its least.
-func (k fieldKind) tooSmall(n int64) string {
-	switch k {
-	case fieldClockRate:
-		if n < 0 {
-			return fmt.Sprintf("no clock runs backwards; `clock %d` sets it back", n)
-		}
-		return "a clock that stands still has `clock stop`"
-	case fieldClockPer:
-		return "`rate 3/2` counts 3 ticks while 2 pass"
-	case fieldAt:
-		return "time starts at tick 0; move the whole schedule to later ticks"
-	case fieldQuorum:
-		return "a grant needs one vote at least"
-	case fieldGiveUp:
-		return "a client that does not wait for answers asks for nothing; wait one tick at least"
-	case fieldTTL:
-		return "a lease that is over at once has `ttl 0`"
-	case fieldEvery, fieldRetry, fieldLook, fieldWatchdog:
-		return "write 1 to do it at every tick"
-	}
-	return ""
+	return row.Min, hi
 }
 
 // field is one number of the program that is computed from an expression.
 type field struct {
-	kind  fieldKind
+	kind  stepfield.Kind
 	index int32 // of the step, or of the message
 	step  int32
 	code  code
@@ -242,7 +180,7 @@ func (b *Binder) fill(fields []field) {
 		}
 		b.filling = f.step
 		n, ok := b.eval(f.code)
-		if ok && (n < int64(f.kind.least()) || n > int64(f.kind.most())) {
+		if lo, hi := bounds(f.kind); ok && (n < int64(lo) || n > int64(hi)) {
 			ok = false
 			b.outOfRange(f, n)
 		}
@@ -263,43 +201,17 @@ func (b *Binder) fill(fields []field) {
 		v := engine.Tick(n)
 		s := &b.prog.Steps[f.step]
 		switch f.kind {
-		case fieldAt:
+		case stepfield.Tick, stepfield.Offset, stepfield.From:
 			s.At, s.Hole = v, hole
-		case fieldEvery:
-			s.K = v
-		case fieldLast:
-			s.Last = v
-		case fieldTTL:
+		case stepfield.TTL:
 			s.TTL = v
 			if v == 0 && len(b.plan.Axes) == 0 && !b.varies(f.code) {
 				b.faults.warn(dsl.CodeZeroTTL, f.at, "a lease with ttl 0 holds for no tick", "A lease taken at t covers [t, t+ttl), which is empty here: the grant is over before anything can be done under it.", "")
 			}
-		case fieldQuorum:
-			s.Quorum = v
-		case fieldGiveUp:
-			s.GiveUp = v
-		case fieldRetry:
-			s.Retry = v
-		case fieldLook:
-			s.Look = v
-		case fieldRetryUntil:
-			s.RetryUntil = v
-		case fieldWatchdog:
-			s.Watchdog = v
-		case fieldBefore:
-			s.Before = v
-		case fieldPauseFor:
-			s.PauseFor = v
-		case fieldPauseUntil:
-			s.PauseUntil = v
-		case fieldClockBy:
-			s.ClockBy = v
-		case fieldClockRate:
-			s.ClockRate.Ticks = int32(v)
-		case fieldClockPer:
-			s.ClockRate.Per = int32(v)
-		case fieldMessage:
+		case stepfield.Arrives, stepfield.Reply:
 			b.prog.Messages[f.index].At = v
+		default:
+			f.kind.Set(s, v)
 		}
 	}
 	b.filling = engine.None
@@ -322,18 +234,20 @@ func (b *Binder) pickLate(hole int32, value int64) {
 }
 
 func (b *Binder) outOfRange(f *field, n int64) {
-	code, lo, name := dsl.CodeStepNumber, f.kind.least(), f.kind.String()
-	if f.kind == fieldWatchdog && b.prog.Steps[f.step].Verb == engine.Connect {
-		name = `"keepalive every"`
+	row := f.kind.Field()
+	code, name, hint := dsl.CodeStepNumber, cmp.Or(row.Noun, Quote(row.Words)), row.Hint
+	if f.kind == stepfield.Rate && n < 0 {
+		hint = fmt.Sprintf("no clock runs backwards; `clock %d` sets it back", n)
 	}
-	if lo == 1 && f.kind.most() == MaxTick {
+	lo, hi := bounds(f.kind)
+	if lo == 1 && hi == MaxTick {
 		code = dsl.CodeEmptyEvery
 	}
-	if hi := f.kind.most(); n > int64(hi) {
+	if n > int64(hi) {
 		b.faults.add(code, f.at, fmt.Sprintf("%s is %d, but may be at most %d", name, n, hi), "", b.bound("", f, "<=", hi))
 		return
 	}
-	b.faults.add(code, f.at, fmt.Sprintf("%s is %d, but must be %d or more", name, n, lo), "", b.bound(f.kind.tooSmall(n), f, ">=", lo))
+	b.faults.add(code, f.at, fmt.Sprintf("%s is %d, but must be %d or more", name, n, lo), "", b.bound(hint, f, ">=", lo))
 }
 
 // bound is the hint for a number of a step that violates a bound. If the number is the same in all members, no "where"

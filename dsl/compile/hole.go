@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"dlock/dsl"
+	"dlock/internal/source/stepfield"
 )
 
 // newFamily gives the holes their values.
@@ -211,19 +212,8 @@ func stepParts(s *dsl.Step, f func(dsl.Expr), hole func(*dsl.Hole)) {
 			}
 		}
 	}
-	for _, e := range [...]dsl.Expr{s.When.At, s.When.K, s.When.From, s.When.To, s.Quorum, s.GiveUp, s.Watchdog, s.Before.Expr, s.PauseFor, s.Until.Expr, s.ClockBy, s.ClockRate, s.ClockPer} {
+	for _, e := range stepfield.Formulas(s) {
 		f(e)
-	}
-	if s.TTL != nil {
-		f(s.TTL.N)
-	}
-	if s.Retry != nil {
-		f(s.Retry.K)
-		f(s.Retry.Until.Expr)
-	}
-	if s.Wait != nil {
-		f(s.Wait.Until.Expr)
-		f(s.Wait.Look)
 	}
 	for i := range s.Messages {
 		f(s.Messages[i].When.Expr)

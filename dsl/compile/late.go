@@ -5,6 +5,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
+	"dlock/internal/source/stepfield"
 )
 
 // holeSet is a set of holes of one family.
@@ -118,7 +119,7 @@ func (p *Plan) findLate(split []string) {
 		fd := &p.fields[i]
 		dep := d.of(fd.code)
 		plus[i] = dep.plus
-		if dep.plus < 0 || fd.kind != fieldAt || proto.prog.Steps[fd.step].Repeat == engine.Every || endsPause(&proto.prog, fd.step) {
+		if dep.plus < 0 || fd.kind != stepfield.Tick && fd.kind != stepfield.Offset || endsPause(&proto.prog, fd.step) {
 			plus[i] = -1
 			spoiled.union(&dep.on)
 		}

@@ -6,6 +6,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
+	"dlock/internal/source/stepfield"
 )
 
 // shaper lays out a program: everything of it but its numbers, which it notes as fields.
@@ -152,7 +153,7 @@ func outcomeBits(words []string) uint32 {
 }
 
 // number notes that a number of a step or message is the value of e.
-func (sh *shaper) number(kind fieldKind, index int32, e dsl.Expr, step int32) {
+func (sh *shaper) number(kind stepfield.Kind, index int32, e dsl.Expr, step int32) {
 	if e == nil {
 		return
 	}
@@ -171,49 +172,25 @@ func (sh *shaper) step(s *dsl.Step, i, client int32) {
 		TTL: engine.Forever, RetryUntil: engine.Forever, PauseFor: engine.Tick(engine.None), Owner: engine.None, Text: engine.None,
 		Recreate: s.Recreate, Resource: s.FromRes, ClockStop: s.Stops(),
 	}
-	switch s.When.Kind {
-	case dsl.At:
-		sh.number(fieldAt, i, s.When.At, i)
-	case dsl.After:
-		out.Repeat = engine.AfterOutcome
-		sh.number(fieldAt, i, s.When.At, i)
-	case dsl.Every:
-		out.Repeat = engine.Every
-		sh.number(fieldAt, i, s.When.From, i)
-		sh.number(fieldEvery, i, s.When.K, i)
-		sh.number(fieldLast, i, s.When.To, i)
+	out.Repeat = [...]engine.Repeat{dsl.At: engine.Once, dsl.Every: engine.Every, dsl.After: engine.AfterOutcome}[s.When.Kind]
+	for kind, e := range stepfield.Formulas(s) {
+		sh.number(kind, i, e, i)
 	}
-	if s.TTL != nil && !s.TTL.None {
-		sh.number(fieldTTL, i, s.TTL.N, i)
-	}
-	sh.number(fieldQuorum, i, s.Quorum, i)
-	sh.number(fieldGiveUp, i, s.GiveUp, i)
 	out.Shared, out.Steal, out.Afresh = s.Shared, s.Steal, s.Afresh
 	if s.Answered {
 		out.Quorum = engine.Answered
 	}
 	if s.Retry != nil {
-		sh.number(fieldRetry, i, s.Retry.K, i)
 		out.RetryPlus = s.Retry.Until.Plus
-		sh.number(fieldRetryUntil, i, s.Retry.Until.Expr, i)
 	}
 	if s.Wait != nil {
 		out.Wait, out.RetryPlus = true, s.Wait.Until.Plus
-		sh.number(fieldRetryUntil, i, s.Wait.Until.Expr, i)
-		sh.number(fieldLook, i, s.Wait.Look, i)
 		sh.plan.queues = true
 	}
-	sh.number(fieldWatchdog, i, s.Watchdog, i)
-	sh.number(fieldBefore, i, s.Before.Expr, i)
 	out.BeforePlus = s.Before.Plus
-	sh.number(fieldPauseFor, i, s.PauseFor, i)
-	sh.number(fieldPauseUntil, i, s.Until.Expr, i)
 	out.UntilPlus = s.Until.Plus
-	sh.number(fieldClockBy, i, s.ClockBy, i)
 	if s.ClockRate != nil {
 		out.ClockRate.Per = 1
-		sh.number(fieldClockRate, i, s.ClockRate, i)
-		sh.number(fieldClockPer, i, s.ClockPer, i)
 	}
 
 	sh.about(s, &out)
@@ -277,7 +254,7 @@ func (sh *shaper) step(s *dsl.Step, i, client int32) {
 		sh.servers(m.Servers, &to.Servers, serverList{step: i, message: int32(len(sh.prog.Messages))})
 		sh.prog.Messages = append(sh.prog.Messages, to)
 		if !m.Lost {
-			sh.number(fieldMessage, int32(len(sh.prog.Messages))-1, m.When.Expr, i)
+			sh.number(stepfield.Arrives, int32(len(sh.prog.Messages))-1, m.When.Expr, i)
 		}
 	}
 	messages.Hi = int32(len(sh.prog.Messages))

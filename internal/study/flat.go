@@ -3,12 +3,12 @@ package study
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"dlock/audit"
 	"dlock/dsl/compile"
 	"dlock/engine"
+	"dlock/internal/source/steptext"
 )
 
 // flatForm says what of the waiting a flat schedule tells.
@@ -175,7 +175,7 @@ func (f *flattener) event(e *engine.Event) {
 func (f *flattener) line(e *engine.Event) int {
 	s := &f.p.Steps[e.Step]
 	first := e.Outcome == engine.Sent || e.At.Tick == e.Sent && !f.sentBefore(e)
-	suffix := ""
+	step := steptext.Request(s, e)
 	t := f.endless(e)
 	switch {
 	case t != engine.None:
@@ -183,14 +183,16 @@ func (f *flattener) line(e *engine.Event) int {
 			return n
 		}
 		f.asked[t] = len(f.lines)
-		suffix = retry(s)
+		step.Retry = s.Retry
 	case e.Verb == engine.Acquire && !f.form.polls && e.Outcome == engine.Waiting,
 		e.Verb == engine.WatchdogStop, e.Verb == engine.KeepaliveStop,
 		e.Verb == engine.Acquire && e.Index == engine.None,
 		!first:
 		return -1
 	}
-	f.lines = append(f.lines, fmt.Sprintf("at %d %s%s\n", e.Sent, f.words(s, e), suffix))
+	step.Repeat, step.At = engine.Once, e.Sent
+	step.Owner, step.As = f.owner(s, e)
+	f.lines = append(f.lines, steptext.Printer{Program: f.p, Quote: compile.Quote}.Line(&step, f.rec.NameOf(e))+"\n")
 	f.after = append(f.after, nil)
 	return len(f.lines) - 1
 }
@@ -207,13 +209,6 @@ func (f *flattener) endless(e *engine.Event) int32 {
 	return t
 }
 
-func retry(s *engine.Step) string {
-	if s.RetryUntil == engine.Forever {
-		return fmt.Sprintf(" retry every %d", s.Retry)
-	}
-	return fmt.Sprintf(" retry every %d until %s", s.Retry, tick(s.RetryUntil, s.RetryPlus))
-}
-
 // sentBefore tells whether an earlier event already stands for the request that this one tells the end of.
 func (f *flattener) sentBefore(e *engine.Event) bool {
 	switch e.Verb {
@@ -225,137 +220,9 @@ func (f *flattener) sentBefore(e *engine.Event) bool {
 	}
 }
 
-// words is a step as the language writes it, without its time and its blocks.
-func (f *flattener) words(s *engine.Step, e *engine.Event) string {
-	var w []string
-	add := func(format string, args ...any) { w = append(w, fmt.Sprintf(format, args...)) }
-	verb := e.Verb
-	if s.Client != engine.None && verb != engine.Cut && verb != engine.Heal {
-		add("%s", f.p.Clients[s.Client])
-	}
-	switch verb {
-	case engine.Acquire:
-		if add("acquire%s", f.about(e)); !s.InSession {
-			add("ttl %s", ttl(s.TTL))
-		}
-		if s.Servers.Len() > 0 {
-			add("on %s", f.servers(s.Servers))
-		}
-		switch {
-		case s.Quorum == engine.Answered:
-			add("quorum answered")
-		case s.Quorum > 0:
-			add("quorum %d", s.Quorum)
-		}
-		if s.Shared {
-			add("shared")
-		}
-		if s.Steal {
-			add("steal")
-		}
-		if s.Afresh {
-			add("afresh")
-		}
-		if s.GiveUp > 0 {
-			add("give up +%d", s.GiveUp)
-		}
-		if s.Wait {
-			add("wait")
-			if s.RetryUntil != engine.Forever {
-				add("until %s", tick(s.RetryUntil, s.RetryPlus))
-			}
-			if s.Look > 0 {
-				add("every %d", s.Look)
-			}
-		}
-		f.as(s, e, add)
-	case engine.Connect:
-		add("connect ttl %s", ttl(s.TTL))
-		f.as(s, e, add)
-	case engine.Release, engine.Check, engine.Keepalive, engine.KeepaliveStop, engine.Disconnect:
-		add("%s%s", verb, f.about(e))
-		f.as(s, e, add)
-	case engine.Renew:
-		add("renew%s ttl %s", f.about(e), ttl(s.TTL))
-		f.as(s, e, add)
-		if s.Recreate && !e.Background {
-			add("recreate")
-		}
-	case engine.Append, engine.Write, engine.Do:
-		add("%s %s", verb, compile.Quote(f.p.TextOf(s)))
-		if of := f.about(e); of != "" {
-			add("to%s", of)
-		}
-		switch s.If {
-		case engine.CondChecked:
-			add("if checked")
-		case engine.CondValid:
-			add("if valid")
-		}
-		for _, g := range s.Guards.Words() {
-			if add("guard %s", g); g == "before" {
-				add("%s", tick(s.Before, s.BeforePlus))
-			}
-		}
-	case engine.Pause:
-		if s.PauseFor >= 0 {
-			add("pause for %d", s.PauseFor)
-		} else {
-			add("pause until %s", tick(s.PauseUntil, s.UntilPlus))
-		}
-	case engine.ClientClock, engine.ServerClock:
-		if verb == engine.ServerClock {
-			add("%s", f.servers(s.Servers))
-		}
-		switch {
-		case s.ClockStop:
-			add("clock stop")
-		case s.ClockRate != engine.Rate{}:
-			add("clock rate %s", s.ClockRate)
-		default:
-			add("clock %+d", s.ClockBy)
-		}
-	case engine.ServerRestart:
-		add("%s restart", f.servers(s.Servers))
-		switch s.Restart {
-		case engine.RestartEmpty:
-			add("empty")
-		case engine.RestartWiped:
-			add("wiped")
-		}
-	case engine.Cut, engine.Heal:
-		add("%s %s", verb, f.p.Clients[s.Client])
-		var from []string
-		if s.Servers.Len() > 0 {
-			from = append(from, f.servers(s.Servers))
-		}
-		if s.Resource {
-			from = append(from, "resource")
-		}
-		if len(from) > 0 {
-			add("from %s", strings.Join(from, " "))
-		}
-	default:
-		switch {
-		case s.Client != engine.None:
-			add("%s%s", verb, f.about(e))
-		case s.Servers.Len() > 0:
-			add("%s %s%s", f.servers(s.Servers), verb, f.about(e))
-		default:
-			add("resource %s%s", verb, f.about(e))
-		}
-	}
-	if !e.Background {
-		for i := s.Messages.Lo; i < s.Messages.Hi; i++ {
-			add("%s", f.message(&f.p.Messages[i]))
-		}
-	}
-	return strings.Join(w, " ")
-}
-
-// as writes the owner id of a request that does not have its client's last one. What is asked in a session, or about one, has the id
-// that it had when it was sent: in the flat text another session may be the newest.
-func (f *flattener) as(s *engine.Step, e *engine.Event, add func(string, ...any)) {
+// owner returns the owner id of a request, and whether its line has to name it. A request in or about a session names the id that it
+// was sent with: in the flat text another session may be the newest.
+func (f *flattener) owner(s *engine.Step, e *engine.Event) (int32, bool) {
 	owner, session := s.Owner, int32(0)
 	switch {
 	case e.Index == engine.None:
@@ -368,66 +235,5 @@ func (f *flattener) as(s *engine.Step, e *engine.Event, add func(string, ...any)
 		owner = f.p.Sessions[session-1]
 	}
 	own := e.Verb == engine.Acquire && !s.InSession || e.Verb == engine.Connect // these have the client's name without it
-	if s.As && !e.Background || session > 0 && !own || own && owner != s.Client {
-		add("as %s", compile.Quote(f.p.Owners[owner]))
-	}
-}
-
-// about names the lock or the resource of an event, with a blank before it, where they have names.
-func (f *flattener) about(e *engine.Event) string {
-	if of := f.rec.NameOf(e); of != "" {
-		return " " + of
-	}
-	return ""
-}
-
-func (f *flattener) message(m *engine.Message) string {
-	word, lost, where := "arrives", "never", "at"
-	if m.Reply {
-		word, lost, where = "reply", "lost", "from"
-	}
-	text := word + " " + tick(m.At, m.Plus)
-	if m.Lost {
-		text = word + " " + lost
-	}
-	if m.Servers.Len() > 0 {
-		text += " " + where + " " + f.servers(m.Servers)
-	}
-	return text
-}
-
-func (f *flattener) servers(sp engine.Span) string {
-	ids := slices.Clone(f.p.ServerIDs[sp.Lo:sp.Hi])
-	if len(ids) == 0 {
-		return fmt.Sprintf("s1..s%d", f.p.Settings.Servers)
-	}
-	var parts []string
-	for len(ids) > 0 {
-		n := 1
-		for n < len(ids) && ids[n] == ids[n-1]+1 {
-			n++
-		}
-		if n > 2 {
-			parts = append(parts, fmt.Sprintf("s%d..s%d", ids[0]+1, ids[n-1]+1))
-		} else {
-			n = 1
-			parts = append(parts, fmt.Sprintf("s%d", ids[0]+1))
-		}
-		ids = ids[n:]
-	}
-	return strings.Join(parts, " ")
-}
-
-func ttl(t engine.Tick) string {
-	if t == engine.Forever {
-		return "none"
-	}
-	return strconv.FormatInt(int64(t), 10)
-}
-
-func tick(t engine.Tick, plus bool) string {
-	if plus {
-		return fmt.Sprintf("+%d", t)
-	}
-	return strconv.FormatInt(int64(t), 10)
+	return owner, s.As && !e.Background || session > 0 && !own
 }

@@ -1,11 +1,11 @@
 package trace
 
 import (
-	"slices"
 	"strconv"
-	"strings"
 
 	"dlock/engine"
+	"dlock/internal/source/stepfield"
+	"dlock/internal/source/steptext"
 )
 
 // stepArgs returns the arguments of a step. Its lock or resource is left to the event, since one step can take several locks.
@@ -44,6 +44,9 @@ func stepArgs(p *engine.Program, s *engine.Step) Fields {
 		f.text("from", serversOf(p, s.Servers))
 		f.flag("resource", s.Resource)
 	}
+	if s.Verb != engine.Acquire { // stored traces have those of an acquire before its retry
+		f.options(s)
+	}
 	f.flag("recreate", s.Recreate)
 	f.flag("frozen", s.Frozen)
 	f.text("state", [...]string{"", "empty", "wiped"}[s.Restart])
@@ -76,7 +79,7 @@ func acquireArgs(p *engine.Program, s *engine.Step) Fields {
 	f.flag("shared", s.Shared)
 	f.flag("steal", s.Steal)
 	f.flag("afresh", s.Afresh)
-	f.number("give-up", int64(s.GiveUp))
+	f.options(s)
 	f.number("retry", int64(s.Retry))
 	f.flag("wait", s.Wait)
 	if (s.Wait || s.Retry > 0) && s.RetryUntil != engine.Forever {
@@ -85,6 +88,12 @@ func acquireArgs(p *engine.Program, s *engine.Step) Fields {
 	f.number("look", int64(s.Look))
 	f.number("watchdog", int64(s.Watchdog))
 	return f
+}
+
+func (f *Fields) options(s *engine.Step) {
+	for k := range stepfield.Options(s) {
+		f.number(k.Field().Option, int64(k.Get(s)))
+	}
 }
 
 func messageArg(p *engine.Program, m engine.Message) Field {
@@ -119,21 +128,4 @@ func when(t engine.Tick, relative bool) string {
 func serversOf(p *engine.Program, s engine.Span) string { return serverList(p.ServerIDs[s.Lo:s.Hi]) }
 
 // serverList formats server indices as in "s1..s3,s5".
-func serverList(servers []int32) string {
-	servers = slices.Sorted(slices.Values(servers))
-	var parts []string
-	for len(servers) > 0 {
-		n := 1
-		for n < len(servers) && servers[n] == servers[n-1]+1 {
-			n++
-		}
-		part := "s" + strconv.Itoa(int(servers[0])+1)
-		if n > 2 {
-			part += "..s" + strconv.Itoa(int(servers[n-1])+1)
-		} else {
-			n = 1
-		}
-		parts, servers = append(parts, part), servers[n:]
-	}
-	return strings.Join(parts, ",")
-}
+func serverList(servers []int32) string { return steptext.Servers(servers, ",") }

@@ -1,11 +1,14 @@
 package promela
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"dlock/engine"
+	"dlock/internal/sim/feature"
+	"dlock/internal/source/steptext"
 )
 
 // adder takes the lines of one slice into the model.
@@ -88,53 +91,38 @@ func (a *adder) step(i int32, in place) error {
 	return nil
 }
 
+// modelledSteps is what a line of a model may use.
+var modelledSteps = feature.Steps{
+	Verbs: []engine.Verb{engine.Acquire, engine.Release, engine.Read, engine.Append, engine.Write, engine.Check, engine.Notice, engine.Pause,
+		engine.Crash, engine.ServerCrash, engine.ServerRestart, engine.ServerRevoke, engine.ResourceForget},
+	Guards: engine.GuardVersion | engine.GuardLock | engine.GuardBefore,
+	Fields: feature.Allow[engine.Step]("Line", "Repeat", "Verb", "Client", "Lock", "Of", "At", "TTL", "Servers", "Afresh", "Retry", "RetryUntil",
+		"RetryPlus", "Owner", "Text", "If", "Guards", "Before", "BeforePlus", "PauseFor", "PauseUntil", "UntilPlus", "Restart", "Blocks", "Hole"),
+}
+
+// featureWords describes features in errors. Any other one goes by its name.
+var featureWords = map[feature.Name]string{
+	"K": "every", "Messages": "a message that takes time or is lost", "Shared": "an acquire that shares the lock",
+	"Steal": "an acquire that steals", "Wait": "an acquire that waits in a queue", "GiveUp": "a client that gives up waiting",
+	"Quorum": "an acquire with a quorum of its own", "Watchdog": "a watchdog", "As": `an owner id of its own (as "…")`,
+	"InSession": "a session", "Frozen": "a clock that stands while its server is down",
+}
+
 // supported checks one line.
 func (a *adder) supported(s *engine.Step) error {
-	what := ""
+	name := modelledSteps.Unsupported(a.p, s)
 	switch {
-	case s.Repeat == engine.Every:
-		what = "every"
-	case s.Messages.Len() > 0:
-		what = "a message that takes time or is lost"
-	case s.Shared:
-		what = "an acquire that shares the lock"
-	case s.Steal:
-		what = "an acquire that steals"
-	case s.Wait:
-		what = "an acquire that waits in a queue"
-	case s.GiveUp > 0:
-		what = "a client that gives up waiting"
-	case s.Quorum != 0:
-		what = "an acquire with a quorum of its own"
-	case s.Verb == engine.Acquire && s.Watchdog > 0:
-		what = "a watchdog"
+	case name != "":
 	case s.Verb == engine.Acquire && s.Owner != s.Client:
-		what = `an owner id of its own (as "…")`
-	case s.InSession || s.Verb.OfSession() || s.Verb == engine.KeepaliveStop:
-		what = "a session"
-	case s.As:
-		what = `an owner id of its own (as "…")`
-	case s.Frozen:
-		what = "a clock that stands while its server is down"
-	}
-	for b := s.Blocks.Lo; b < s.Blocks.Hi; b++ {
-		if on := a.p.Blocks[b].On; (on>>engine.Taken^on>>engine.Expired)&1 != 0 {
-			what = "when taken"
-		}
-	}
-	if unknown := s.Guards &^ (engine.GuardVersion | engine.GuardLock | engine.GuardBefore); unknown != 0 {
-		what = "guard " + unknown.Words()[0]
-	}
-	switch s.Verb {
-	case engine.Acquire, engine.Release, engine.Read, engine.Append, engine.Write, engine.Check, engine.Notice, engine.Pause, engine.Crash,
-		engine.ServerCrash, engine.ServerRestart, engine.ServerRevoke, engine.ResourceForget:
+		name = "As"
+	case s.If > engine.CondValid:
+		name = "If"
+	case s.Restart > engine.RestartWiped:
+		name = "Restart"
 	default:
-		what = s.Verb.String()
+		return nil
 	}
-	if what != "" {
-		return &UnsupportedError{a.p.Source(s.Line).Line, what}
-	}
-	return nil
+	return &UnsupportedError{a.p.Source(s.Line).Line, cmp.Or(featureWords[name], strings.ToLower(string(name)))}
 }
 
 // count notes what a line needs that is the same in all slices.
@@ -228,18 +216,11 @@ func (a *adder) subject(s *engine.Step) string {
 
 // says is the line in words, for comments.
 func (a *adder) says(s *engine.Step) string {
-	text := a.subject(s) + " " + s.Verb.String()
-	if s.Verb == engine.Acquire {
-		if s.TTL == engine.Forever {
-			text += " ttl none"
-		} else {
-			text += fmt.Sprintf(" ttl %d", s.TTL)
-		}
-		if s.Retry > 0 {
-			text += fmt.Sprintf(" retry every %d", s.Retry)
-		}
+	if s.Verb != engine.Acquire {
+		return a.subject(s) + " " + s.Verb.String()
 	}
-	return text
+	brief := engine.Step{Verb: s.Verb, TTL: s.TTL, Retry: s.Retry, RetryUntil: engine.Forever}
+	return a.subject(s) + " " + steptext.Printer{Program: a.p}.Action(&brief, "")
 }
 
 // asked is the condition on sv, the server, that is true for the servers of a line.
