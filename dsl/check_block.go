@@ -61,9 +61,9 @@ func (c *checker) badValue(name string, at Span, got, summary string) {
 	}
 	hint := didYouMean(got, words, "")
 	if meant := wordMeant(got, words); meant != "" {
-		hint = "write `" + name + " " + meant + "`"
+		hint = suggestion{hint: "write `" + name + " " + meant + "`"}
 	}
-	c.fault(CodeSettingValue, at, summary, "It takes "+values(words)+".", hint)
+	c.f.faultWith(CodeSettingValue, at, summary, "It takes "+values(words)+".", hint)
 }
 
 // values says what a setting takes, for people.

@@ -98,7 +98,7 @@ func (c *checker) atClaim(e *Expect, cl *atClaim) {
 		e.Kind, e.Outcome = ClaimOutcome, what
 		if !slices.Contains(OutcomeWords(), what) {
 			words := append([]string{"holds", "believes"}, OutcomeWords()...)
-			c.fault(CodeUnknownClaim, c.f.wordSpan(cl.What), quote(what)+" is neither an outcome nor `holds` or `believes`", "Outcomes are "+listedAnd(OutcomeWords())+".", didYouMean(what, words, ""))
+			c.f.faultWith(CodeUnknownClaim, c.f.wordSpan(cl.What), quote(what)+" is neither an outcome nor `holds` or `believes`", "Outcomes are "+listedAnd(OutcomeWords())+".", didYouMean(what, words, ""))
 		}
 	}
 }
@@ -119,21 +119,21 @@ func (c *checker) law(w *word) {
 			c.fault(CodeUnknownClaim, c.f.wordSpan(w), quote(w.Text)+" is not a law", "It is a number.", "write `expect "+w.Text+" 0`")
 			return
 		}
-		c.fault(CodeUnknownClaim, c.f.textSpan(w.Pos, name), quote(name)+" is not a law", "The laws are "+listedAnd(LawWords())+".", cmp.Or(brokenHabit()[strings.ToLower(name)], c.lawHint(w.Pos.Offset, name)))
+		c.f.faultWith(CodeUnknownClaim, c.f.textSpan(w.Pos, name), quote(name)+" is not a law", "The laws are "+listedAnd(LawWords())+".", cmp.Or(suggestion{hint: brokenHabit()[strings.ToLower(name)]}, c.lawHint(w.Pos.Offset, name)))
 	}
 }
 
 // lawHint says which law was probably meant by the word at an offset of the line. Two words may be one with a hyphen.
-func (c *checker) lawHint(offset int, name string) string {
+func (c *checker) lawHint(offset int, name string) suggestion {
 	for i, t := range c.row.tokens[:len(c.row.tokens)-1] {
 		if two := name + "-" + c.row.tokens[i+1].Value; t.Pos.Offset == offset && t.Value == name {
 			if n := Nearest(two, LawWords()); n != "" || isLaw(two) {
-				return "a law is one word: `" + cmp.Or(n, two) + "`"
+				return suggestion{hint: "a law is one word: `" + cmp.Or(n, two) + "`"}
 			}
 		}
 	}
 	if habit := claimHabit()[strings.ToLower(name)]; habit != "" {
-		return habit
+		return suggestion{hint: habit}
 	}
 	return didYouMean(name, LawWords(), "")
 }
@@ -156,7 +156,7 @@ func (c *checker) subject(e *Expect, s *subject) {
 		e.Kind, e.Client, e.Outcome = ClaimNever, name, s.Never.Text
 		c.claimed(s.Name)
 		if !slices.Contains(OutcomeWords(), e.Outcome) {
-			c.fault(CodeUnknownClaim, c.f.wordSpan(s.Never), quote(e.Outcome)+" is not an outcome", "Outcomes are "+listedAnd(OutcomeWords())+".", didYouMean(e.Outcome, OutcomeWords(), ""))
+			c.f.faultWith(CodeUnknownClaim, c.f.wordSpan(s.Never), quote(e.Outcome)+" is not an outcome", "Outcomes are "+listedAnd(OutcomeWords())+".", didYouMean(e.Outcome, OutcomeWords(), ""))
 		}
 	case s.Blocked != nil:
 		e.Kind, e.Client, e.N = ClaimBlocked, name, c.number(s.Blocked)
@@ -199,18 +199,18 @@ func (c *checker) unknownClaim(s *subject, name string, at Span) {
 	words := append([]string{"final", "at", "no", "grants", "writes", "effects", "wasted", "idle", "clean"}, LawWords()...)
 	full := cmp.Or(c.hanging(s.Name.Pos.Offset), name)
 	if said != "" && c.clients[name] {
-		c.fault(CodeUnknownClaim, c.exprSpan(s.N), quote(said)+" cannot be claimed of a client", "", didYouMean(said, append([]string{"never", "blocked", "token"}, OutcomeWords()...), "write `never OUTCOME`, `blocked N` or `token N`"))
+		c.f.faultWith(CodeUnknownClaim, c.exprSpan(s.N), quote(said)+" cannot be claimed of a client", "", didYouMean(said, append([]string{"never", "blocked", "token"}, OutcomeWords()...), "write `never OUTCOME`, `blocked N` or `token N`"))
 		return
 	}
 	hint := c.lawHint(s.Name.Pos.Offset, full)
 	switch {
 	case name == "not" && isLaw(said):
-		hint = "write `expect no " + said + "`"
+		hint = suggestion{hint: "write `expect no " + said + "`"}
 	case name == "not" && brokenHabit()[said] != "":
-		hint = brokenHabit()[said]
-	case hint == brokenHint:
-	case hint == "" || Nearest(full, words) != "":
+		hint = suggestion{hint: brokenHabit()[said]}
+	case hint.hint == brokenHint:
+	case hint.hint == "" || Nearest(full, words) != "":
 		hint = didYouMean(full, words, "claims start with final, at, no, a law, clean, grants, writes, effects, wasted, idle or a client")
 	}
-	c.fault(CodeUnknownClaim, c.f.textSpan(s.Name.Pos, full), quote(full)+" cannot be claimed", "", hint)
+	c.f.faultWith(CodeUnknownClaim, c.f.textSpan(s.Name.Pos, full), quote(full)+" cannot be claimed", "", hint)
 }

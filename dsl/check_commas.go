@@ -45,11 +45,11 @@ func (f *file) checkCommas(r *row) bool {
 const commaRule = "A comma separates values; numbers have no thousands separators."
 
 func (f *file) commaInNumber(r *row, n thousands.Number) {
-	hint := "did you mean `" + n.Plain() + "`?"
+	hint := replaceWith(n.Plain())
 	if strings.Count(n.Text, ",") > 1 { // 100,000,200,000 may be two numbers, so --fix must not decide
-		hint = "write " + quote(n.Plain()) + " if it is one number"
+		hint = suggestion{hint: "write " + quote(n.Plain()) + " if it is one number"}
 	}
-	f.syntaxFault(r, codeCommaInNumber, f.numberSpan(r, n), "the number "+quote(n.Text)+" has a comma", commaRule, hint)
+	f.syntaxFaultWith(r, codeCommaInNumber, f.numberSpan(r, n), "the number "+quote(n.Text)+" has a comma", commaRule, hint)
 }
 
 func (f *file) numberSpan(r *row, n thousands.Number) Span {

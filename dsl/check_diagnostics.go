@@ -10,11 +10,16 @@ import (
 
 // fault notes an error, or a warning if its code is one.
 func (f *file) fault(code string, at Span, summary, detail, hint string) {
+	f.faultWith(code, at, summary, detail, suggestion{hint: hint})
+}
+
+// faultWith is fault for a hint that may have a fix.
+func (f *file) faultWith(code string, at Span, summary, detail string, s suggestion) {
 	severity := Error
 	if code >= CodeUnusedLet && code < CodeDivisionByZero {
 		severity = Warning
 	}
-	d := Diagnostic{Code: code, Severity: severity, Summary: summary, Detail: detail, Hint: hint, Span: at}
+	d := Diagnostic{Code: code, Severity: severity, Summary: summary, Detail: detail, Hint: s.hint, Span: at, fix: s.fix}
 	if meant, ok := d.Fix(); ok && detail == "" && !strings.Contains(summary, quote(meant)) && strings.Contains(strings.ToLower(summary), quote(strings.ToLower(meant))) {
 		d.Detail = "Capital and small letters differ."
 	}
@@ -23,8 +28,12 @@ func (f *file) fault(code string, at Span, summary, detail, hint string) {
 
 // syntaxFault notes a fault that leaves a row without a tree.
 func (f *file) syntaxFault(r *row, code string, at Span, summary, detail, hint string) {
+	f.syntaxFaultWith(r, code, at, summary, detail, suggestion{hint: hint})
+}
+
+func (f *file) syntaxFaultWith(r *row, code string, at Span, summary, detail string, s suggestion) {
 	r.bad, r.tree, f.broken = true, nil, true
-	f.fault(code, at, summary, detail, hint)
+	f.faultWith(code, at, summary, detail, s)
 }
 
 // diagnostics gives the faults in order: of each line its first error or else its first warning, since one slip often
@@ -44,7 +53,7 @@ func (f *file) diagnostics() Diagnostics {
 	}
 	for i := range out {
 		if d := &out[i]; d.Severity == Error && f.remarked(d.Span.Start) {
-			d.Hint = commentHint
+			d.Hint, d.fix = commentHint, ""
 		}
 	}
 	return out.Sort()

@@ -140,7 +140,7 @@ func (c *checker) unknownLine(r *row, w *word) {
 		// "stale-wrte" and the like come as several tokens.
 		if joined := joinedWord(r.tokens); joined != w.Text {
 			if n := Nearest(joined, candidates); n != "" {
-				c.fault(CodeUnknownWord, c.f.textSpan(w.Pos, joined), "no line starts with "+quote(joined), "", "did you mean `"+n+"`?")
+				c.f.faultWith(CodeUnknownWord, c.f.textSpan(w.Pos, joined), "no line starts with "+quote(joined), "", replaceWith(n))
 				return
 			}
 		}
@@ -183,9 +183,9 @@ func (c *checker) unknownLine(r *row, w *word) {
 	c.lostServers = c.lostServers || Nearest(w.Text, candidates) == "servers"
 	hint := didYouMean(w.Text, candidates, startWords)
 	if habit := lineHabit()[strings.ToLower(w.Text)]; habit != "" && !slices.Contains(candidates, strings.ToLower(w.Text)) {
-		hint = habit
+		hint = suggestion{hint: habit}
 	}
-	c.fault(CodeUnknownWord, at, "no line starts with "+quote(w.Text), "", hint)
+	c.f.faultWith(CodeUnknownWord, at, "no line starts with "+quote(w.Text), "", hint)
 }
 
 func (c *checker) scenarioLine(l *scenarioLine) {

@@ -137,7 +137,7 @@ func (c *checker) unknownLock(w *word) {
 	if len(locks) > 0 {
 		declare = "the locks are " + listedAnd(locks) + "; or " + declare
 	}
-	c.fault(CodeUnknownName, at, "no lock is called "+quote(w.Text), "", didYouMean(w.Text, locks, declare))
+	c.f.faultWith(CodeUnknownName, at, "no lock is called "+quote(w.Text), "", didYouMean(w.Text, locks, declare))
 }
 
 // listed gives the names that stand side by side from an offset of the row on, whatever joins them, and what comes after them.
@@ -179,7 +179,7 @@ func (c *checker) declareLocks(from lexer.Position) (hint string, several bool) 
 // unknownResource answers a word that should name a resource.
 func (c *checker) unknownResource(w *word) {
 	names := c.resourceNames()
-	c.fault(CodeUnknownName, c.f.wordSpan(w), "no resource is called "+quote(w.Text), "", didYouMean(w.Text, names, declareHint(w.Text, "the resources are ", names)))
+	c.f.faultWith(CodeUnknownName, c.f.wordSpan(w), "no resource is called "+quote(w.Text), "", didYouMean(w.Text, names, declareHint(w.Text, "the resources are ", names)))
 }
 
 func declareHint(name, are string, names []string) string {

@@ -16,11 +16,11 @@ func (c *checker) names() {
 		if !c.clients[n.name] && n.name == wordMe {
 			c.fault(CodeNoClient, n.at, "`me` is the client that acts, and no client acts here", "", "write the name")
 		} else if !c.clients[n.name] && !c.mentioned[n.name] {
-			hint := ""
+			hint := suggestion{}
 			if c.suggesting() {
 				hint = didYouMean(n.name, c.script.Clients, clientsHint(c.script.Clients))
 			}
-			c.fault(CodeUnknownClient, n.at, "no client "+quote(n.name)+" acts in this file", "", hint)
+			c.f.faultWith(CodeUnknownClient, n.at, "no client "+quote(n.name)+" acts in this file", "", hint)
 		}
 	}
 	c.sessionsOpened()
@@ -60,30 +60,31 @@ func (c *checker) letNames() map[string]bool {
 			c.fault(CodeUnknownName, r.at, quote(r.name)+" is a line, not a number", "Only `where` asks whether a line is there: 1, or 0 if it is not.", "")
 			continue
 		}
-		detail, hint := "", "define it: `let "+usableLetName(r.name)+" = …`"
+		detail, hint := "", suggestion{hint: "define it: `let " + usableLetName(r.name) + " = …`"}
 		if w := strings.ToLower(r.name); w == "start" || w == "now" || w == "begin" || w == "beginning" {
-			hint = "time starts at tick 0"
+			hint = suggestion{hint: "time starts at tick 0"}
 		}
 		if r.name == wordMe {
-			hint = meHint
+			hint = suggestion{hint: meHint}
 		}
 		if first := r.name[0]; r.actor != "" && (c.clients[r.name] || 'A' <= first && first <= 'Z') {
 			both := "`at 0 " + r.name + ", " + r.actor + " …`"
-			if hint = "the time is missing: write " + both; !c.clients[r.name] {
-				hint = "write " + both + " if it is a client, or define it: `let " + r.name + " = …`"
+			hint = suggestion{hint: "the time is missing: write " + both}
+			if !c.clients[r.name] {
+				hint = suggestion{hint: "write " + both + " if it is a client, or define it: `let " + r.name + " = …`"}
 			}
 		}
 		if c.suggesting() {
 			near := nearestOf(r.name, r.also, letsIn(r.scope), topNames)
 			if near != "" {
 				used[near] = true // or the let that was meant would look unused
-				hint = "did you mean `" + near + "`?"
+				hint = replaceWith(near)
 			}
 			if line := c.elsewhere(r.name); line > 0 {
 				detail = fmt.Sprintf("Line %d defines it inside a block; only that block sees it.", line)
 			}
 		}
-		c.fault(CodeUnknownName, r.at, "nothing is called "+quote(r.name), detail, hint)
+		c.f.faultWith(CodeUnknownName, r.at, "nothing is called "+quote(r.name), detail, hint)
 	}
 	return used
 }

@@ -226,7 +226,7 @@ func (c *checker) wrongVerb(s *Step, d *doing, by actors, known bool) {
 	if by == byClient && c.top().kind == outcomeFrame && c.namedInBlock(d) {
 		return
 	}
-	c.fault(CodeUnknownVerb, at, quote(d.Verb.Text)+" is not a verb", "", c.verbHint(s, d, by))
+	c.f.faultWith(CodeUnknownVerb, at, quote(d.Verb.Text)+" is not a verb", "", c.verbHint(s, d, by))
 }
 
 // namedInBlock answers a line of an outcome block that names who acts, and tells whether it is one. What servers and the
@@ -269,7 +269,7 @@ func (c *checker) namedInBlock(d *doing) bool {
 }
 
 // verbHint says what a word in the place of a verb was probably meant to be.
-func (c *checker) verbHint(s *Step, d *doing, by actors) string {
+func (c *checker) verbHint(s *Step, d *doing, by actors) suggestion {
 	word, who, next := d.Verb.Text, s.Actor.Client, ""
 	if len(d.Items) > 0 {
 		next = d.Items[0].Unknown
@@ -277,26 +277,26 @@ func (c *checker) verbHint(s *Step, d *doing, by actors) string {
 	names, after := c.row.listed(s.Actor.Span.Start.Offset)
 	switch {
 	case by == byClient && parts(who):
-		return "write `at T cut A from s1..s3`"
+		return suggestion{hint: "write `at T cut A from s1..s3`"}
 	case by == byClient && heals(who):
-		return "write `at T heal A`"
+		return suggestion{hint: "write `at T heal A`"}
 	case by == byClient && parts(word):
-		return "write `at T cut " + who + " from s1..s3`; a cut loses what they send each other"
+		return suggestion{hint: "write `at T cut " + who + " from s1..s3`; a cut loses what they send each other"}
 	case by == byClient && heals(word):
-		return "write `at T heal " + who + "`"
+		return suggestion{hint: "write `at T heal " + who + "`"}
 	case by == byClient && isUnit(who) && isVerb(next):
-		return "time is counted in ticks, without a unit: leave " + quote(who) + " out"
+		return suggestion{hint: "time is counted in ticks, without a unit: leave " + quote(who) + " out"}
 	case by == byClient && wakes(word):
-		return "a pause ends by itself: `pause for N` or `pause until T`"
+		return suggestion{hint: "a pause ends by itself: `pause for N` or `pause until T`"}
 	case by == byServer && word == "to" && isServerName(next):
 		last := s.Actor.Servers[len(s.Actor.Servers)-1]
-		return fmt.Sprintf("a range has two dots: `s%d..%s`", last.Lo, next)
+		return suggestion{hint: fmt.Sprintf("a range has two dots: `s%d..%s`", last.Lo, next)}
 	case by == byClient && len(names) > 1 && isVerb(after):
-		return "put " + map[bool]string{true: "a comma", false: "commas"}[len(names) == 2] + " between clients: `" + strings.Join(names, ", ") + "`"
+		return suggestion{hint: "put " + map[bool]string{true: "a comma", false: "commas"}[len(names) == 2] + " between clients: `" + strings.Join(names, ", ") + "`"}
 	case word == "and" || word == "or":
-		return "a line has one actor; write a line for each"
+		return suggestion{hint: "a line has one actor; write a line for each"}
 	case by == byClient && slices.Contains([]string{"wait", "waits", "waiting", "queue", "queues", "enqueue"}, strings.ToLower(word)):
-		return c.waitHint()
+		return suggestion{hint: c.waitHint()}
 	}
 	meant := verbMeant(word, by)
 	if near := Nearest(word, verbsOf(by)); meant == "" {
@@ -304,13 +304,13 @@ func (c *checker) verbHint(s *Step, d *doing, by actors) string {
 	}
 	switch {
 	case meant == string(Keepalive) && !c.sessions():
-		return "did you mean `renew`?"
+		return replaceWith("renew")
 	case meant == string(Keepalive):
-		return "did you mean `keepalive`? It keeps a session; a lease with a ttl of its own has `renew ttl N`"
+		return suggestion{hint: "did you mean `keepalive`? It keeps a session; a lease with a ttl of its own has `renew ttl N`"}
 	case meant != "":
-		return "did you mean `" + meant + "`?"
+		return replaceWith(meant)
 	}
-	return whoCan(by)[0] + " knows " + listedAnd(verbsOf(by))
+	return suggestion{hint: whoCan(by)[0] + " knows " + listedAnd(verbsOf(by))}
 }
 
 // waitHint answers a wait that stands in the place of a verb: for the lock, as the file lets clients wait for it, or for time to pass.
@@ -374,9 +374,9 @@ func (c *checker) openOutcome(s *Step, when *word) {
 	case !slices.Contains(can, name):
 		hint := didYouMean(name, can, "")
 		if meant := outcomeMeant(name, can); meant != "" {
-			hint = "write `when " + meant + "`"
+			hint = suggestion{hint: "write `when " + meant + "`"}
 		}
-		c.fault(CodeWrongOutcome, at, quote(name)+" is not an outcome", "The outcomes of "+quote(string(s.Verb))+" are "+listedAnd(can)+".", hint)
+		c.f.faultWith(CodeWrongOutcome, at, quote(name)+" is not an outcome", "The outcomes of "+quote(string(s.Verb))+" are "+listedAnd(can)+".", hint)
 		c.pushBad()
 		return
 	}

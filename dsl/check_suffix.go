@@ -248,7 +248,7 @@ func (c *checker) item(s *Step, it *item) {
 		case "valid":
 			s.IfValid = true
 		default:
-			c.fault(CodeUnknownSuffix, c.f.wordSpan(it.If), quote(it.If.Text)+" is not a condition of the client", "`if checked` asks its last check, `if valid` its own clock.",
+			c.f.faultWith(CodeUnknownSuffix, c.f.wordSpan(it.If), quote(it.If.Text)+" is not a condition of the client", "`if checked` asks its last check, `if valid` its own clock.",
 				didYouMean(it.If.Text, []string{"checked", "valid"}, "the resource looks with `guard version`, `guard lock` or `guard before T`; what depends on an outcome stands in a block"))
 		}
 	case it.Guard != nil:

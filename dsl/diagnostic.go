@@ -44,6 +44,8 @@ type Diagnostic struct {
 	Detail   string // what the rule is and why, may be empty
 	Hint     string // what to do, may be empty
 	Span     Span
+
+	fix string // see Fix
 }
 
 // Diagnostics is a list of diagnostics of one or more files.

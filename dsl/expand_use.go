@@ -323,7 +323,7 @@ func (w *writer) unknown(call *useCall) {
 	if len(names) > 0 {
 		hint = "the file has the steps " + listedAnd(names[:min(len(names), 10)])
 	}
-	w.f.fault(CodeUnknownSteps, w.f.wordSpan(call.Name), "no steps are called "+quote(name), "", didYouMean(name, names, hint))
+	w.f.faultWith(CodeUnknownSteps, w.f.wordSpan(call.Name), "no steps are called "+quote(name), "", didYouMean(name, names, hint))
 }
 
 // arguments gives what the parameters stand for; nil if there is a fault.

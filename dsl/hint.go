@@ -38,13 +38,19 @@ func (p *place) has(words ...string) bool {
 }
 
 // strayHint knows the slips that end a line too early, or not early enough.
-func (p *place) strayHint() string {
-	for _, rule := range [...]func() string{p.sweepHint, p.blockHint, p.timeHint, p.rangeHint, p.actorHint, p.letHint, p.listHint, p.foreignSuffixHint, p.suffixHint, p.claimHint, p.signHint} {
+func (p *place) strayHint() suggestion {
+	if hint := p.sweepHint(); hint != "" {
+		return suggestion{hint: hint}
+	}
+	if s := p.blockHint(); s.hint != "" {
+		return s
+	}
+	for _, rule := range [...]func() string{p.timeHint, p.rangeHint, p.actorHint, p.letHint, p.listHint, p.foreignSuffixHint, p.suffixHint, p.claimHint, p.signHint} {
 		if hint := rule(); hint != "" {
-			return hint
+			return suggestion{hint: hint}
 		}
 	}
-	return ""
+	return suggestion{}
 }
 
 // startOf is where a token begins in the text of the row.
@@ -94,50 +100,50 @@ func (p *place) sweepHint() string {
 }
 
 // blockHint is about headers, braces and what stands around them.
-func (p *place) blockHint() string {
+func (p *place) blockHint() suggestion {
 	header := p.first() == "run" || p.first() == "sweep" || p.first() == "explore"
 	switch {
 	case header && p.i == 1 && p.t.Value == "(" && p.token(1).Type == tokString:
-		return "write `" + p.first() + " " + p.token(1).Value + " {`"
+		return suggestion{hint: "write `" + p.first() + " " + p.token(1).Value + " {`"}
 	case header && p.i == 1 && p.t.Type == tokIdent:
-		return "put it in quotes: \"" + p.t.Value + "\""
+		return suggestion{hint: "put it in quotes: \"" + p.t.Value + "\""}
 	case header && p.i == 1 && p.first() == "sweep":
-		return "give it a name: `sweep \"pauses\" over stall in 1..20 {`"
+		return suggestion{hint: "give it a name: `sweep \"pauses\" over stall in 1..20 {`"}
 	case header && p.i == 1:
-		return "give it a name: `" + p.first() + " \"" + map[string]string{"run": "fenced", "explore": "every pause"}[p.first()] + "\" {`"
+		return suggestion{hint: "give it a name: `" + p.first() + " \"" + map[string]string{"run": "fenced", "explore": "every pause"}[p.first()] + "\" {`"}
 	case p.want == "`over`":
-		return "say what varies: `sweep " + p.before.Value + " over stall in 1..20 {`"
+		return suggestion{hint: "say what varies: `sweep " + p.before.Value + " over stall in 1..20 {`"}
 	case p.want == "`in`":
-		return "say which values: `over " + p.before.Value + " in 1..20`"
+		return suggestion{hint: "say which values: `over " + p.before.Value + " in 1..20`"}
 	case p.want == "`{`" && p.first() == "}":
-		return "the block after `when` opens with {"
+		return suggestion{hint: "the block after `when` opens with {"}
 	case p.want == "`{`" && slices.Contains([]string{"do", "then", "begin"}, p.t.Value):
-		return "write { in place of `" + p.t.Value + "`"
+		return suggestion{hint: "write { in place of `" + p.t.Value + "`"}
 	case p.want == "`{`":
-		return "end the line with {"
+		return suggestion{hint: "end the line with {"}
 	case p.first() == "lock" && p.i == 2 && settingHint(p.first(), p.row.tokens[1:]) != "":
-		return settingHint(p.first(), p.row.tokens[1:])
+		return suggestion{hint: settingHint(p.first(), p.row.tokens[1:])}
 	case p.before.Value == "{" && p.first() == "lock" && !p.end():
 		return didYouMean(joinedWord(p.row.tokens[p.i:]), slices.DeleteFunc(SettingNames(), ofAllLocks), "a setting stands there: `lock "+p.token(-2).Value+" { fencing on }`")
 	case p.before.Value == "{" && p.first() == "lock":
-		return "write it on one line: `lock " + p.token(-2).Value + " { fencing on }`"
+		return suggestion{hint: "write it on one line: `lock " + p.token(-2).Value + " { fencing on }`"}
 	case p.before.Value == "{":
-		return "the lines of a block start on the line after the brace"
+		return suggestion{hint: "the lines of a block start on the line after the brace"}
 	case p.end():
-		return ""
+		return suggestion{}
 	case p.t.Value == "}":
-		return "a closing brace stands on a line of its own"
+		return suggestion{hint: "a closing brace stands on a line of its own"}
 	case p.before.Value == "}":
 		if meant := outcomeMeant(p.t.Value, []string{"granted", "denied"}); meant != "" {
-			return "write `} when " + meant + " {`, or another outcome of the step"
+			return suggestion{hint: "write `} when " + meant + " {`, or another outcome of the step"}
 		}
-		return "only `when OUTCOME {` can follow a closing brace"
+		return suggestion{hint: "only `when OUTCOME {` can follow a closing brace"}
 	case p.t.Value == "{" && p.first() == "use":
-		return "`use` takes no block; a step inside of the steps can have one"
+		return suggestion{hint: "`use` takes no block; a step inside of the steps can have one"}
 	case p.t.Value == "{" && p.want == "":
-		return "only run, sweep, explore and steps open a block"
+		return suggestion{hint: "only run, sweep, explore and steps open a block"}
 	}
-	return ""
+	return suggestion{}
 }
 
 // letHint is about the lines of lets, and of formulas.

@@ -7,12 +7,13 @@ import (
 
 // Fix gives the text that the hint would have in the place of the span, for hints that propose one word for another.
 func (d *Diagnostic) Fix() (text string, ok bool) {
-	text, ok = strings.CutPrefix(d.Hint, "did you mean `")
-	if ok {
-		text, ok = strings.CutSuffix(text, "`?")
-	}
-	return text, ok && !strings.Contains(text, "`")
+	return d.fix, d.fix != ""
 }
+
+// suggestion is a hint and, if it can be applied mechanically, the replacement for the diagnostic's span.
+type suggestion struct{ hint, fix string }
+
+func replaceWith(word string) suggestion { return suggestion{"did you mean `" + word + "`?", word} }
 
 // Fixed applies the fixes of diagnostics to the text that they are about, and counts them. Of two that touch, the first one counts.
 func Fixed(src []byte, ds Diagnostics) (out []byte, fixes int) {

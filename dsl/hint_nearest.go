@@ -25,12 +25,12 @@ func nearestOf(word string, lists ...[]string) string {
 	return best
 }
 
-// didYouMean words a suggestion as a hint; with nothing near enough it gives the fallback.
-func didYouMean(word string, candidates []string, fallback string) string {
+// didYouMean proposes the nearest candidate; with nothing near enough it returns the fallback.
+func didYouMean(word string, candidates []string, fallback string) suggestion {
 	if n := Nearest(word, candidates); n != "" {
-		return "did you mean `" + n + "`?"
+		return replaceWith(n)
 	}
-	return fallback
+	return suggestion{hint: fallback}
 }
 
 // distance counts the insertions, deletions, replacements and swaps of neighbours between two words: swapped letters are

@@ -71,7 +71,7 @@ func (c *checker) unknownSuffix(rule *verbRule, it, before *item, written bool) 
 			"a clock that drifts has a rate: `clock rate 3/2` counts 3 ticks while 2 pass")
 		return
 	}
-	c.fault(CodeUnknownSuffix, at, quote(it.Unknown)+" means nothing after "+quote(string(rule.verb)), misfitDetail(rule), c.suffixHint(rule, it, isNumber, before))
+	c.f.faultWith(CodeUnknownSuffix, at, quote(it.Unknown)+" means nothing after "+quote(string(rule.verb)), misfitDetail(rule), c.suffixHint(rule, it, isNumber, before))
 }
 
 // loose answers a number after a word that the grammar took for one, as in `give up after 4`, and tells whether it is one.
@@ -101,45 +101,45 @@ const (
 	untilHint = "leave `until` out"
 )
 
-func (c *checker) suffixHint(rule *verbRule, it *item, isNumber bool, before *item) string {
+func (c *checker) suffixHint(rule *verbRule, it *item, isNumber bool, before *item) suggestion {
 	word := it.Unknown
 	lower := strings.ToLower(word)
 	switch {
 	case isUnit(word) && before != nil:
-		return "time is counted in ticks, without a unit"
+		return suggestion{hint: "time is counted in ticks, without a unit"}
 	case isNumber && before != nil && before.Wait != nil:
-		return "write `wait until +" + word + "`"
+		return suggestion{hint: "write `wait until +" + word + "`"}
 	case isNumber && len(rule.needs) > 0 && (rule.needs[0] == "ttl" || rule.needs[0] == "for"):
-		return "write `" + rule.needs[0] + " " + word + "`"
+		return suggestion{hint: "write `" + rule.needs[0] + " " + word + "`"}
 	case lower == "lock" || lower == "mutex":
-		return "there is one lock, and it has no name"
+		return suggestion{hint: "there is one lock, and it has no name"}
 	case slices.Contains([]string{"delay", "delayed", "late", "latency", "takes", "after", "slow"}, lower) && slices.Contains(rule.suffixes, partReply):
-		return "a request lands at its `arrives +N`, an answer is heard at its `reply +N`"
+		return suggestion{hint: "a request lands at its `arrives +N`, an answer is heard at its `reply +N`"}
 	case rule.verb == Acquire && slices.Contains([]string{"exclusive", "alone", "write", "writer"}, lower):
-		return "leave it out: an acquire without `shared` has the lock alone"
+		return suggestion{hint: "leave it out: an acquire without `shared` has the lock alone"}
 	case rule.verb == Acquire && slices.Contains([]string{"read", "reader", "share", "sharing"}, lower):
 		if !slices.ContainsFunc(c.row.tokens, func(t lexer.Token) bool { return t.Value == "ttl" }) && !c.sessions() {
-			return "write `shared ttl N` in place of " + quote(word)
+			return suggestion{hint: "write `shared ttl N` in place of " + quote(word)}
 		}
-		return "write `shared` in place of " + quote(word)
+		return suggestion{hint: "write `shared` in place of " + quote(word)}
 	case rule.verb == Acquire && (lower == "permits" || lower == "permit"):
-		return "an acquire takes one permit; how many there are is a setting: `permits N`"
+		return suggestion{hint: "an acquire takes one permit; how many there are is a setting: `permits N`"}
 	case rule.verb == Connect && (lower == "renew" || verbMeant(word, byClient) == string(Keepalive)):
-		return "write `keepalive every K`"
+		return suggestion{hint: "write `keepalive every K`"}
 	case rule.verb == Acquire && (lower == "renew" || verbMeant(word, byClient) == string(Keepalive)):
-		return "write `watchdog every K`"
+		return suggestion{hint: "write `watchdog every K`"}
 	case lower == "then":
-		return "each step has a line of its own: `at T CLIENT …`, or `+N …` in the block of the step before it"
+		return suggestion{hint: "each step has a line of its own: `at T CLIENT …`, or `+N …` in the block of the step before it"}
 	case lower == "timeout" && rule.verb != Acquire && slices.Contains(rule.suffixes, partReply):
-		return "only `acquire` has a timeout; for an answer that never comes, write `reply lost`"
+		return suggestion{hint: "only `acquire` has a timeout; for an answer that never comes, write `reply lost`"}
 	case rule.verb == Acquire && (lower == "timeout" || lower == "block" || lower == "blocking"):
-		return "write `retry every 1 until +N`, or with `waiting queue` `wait until +N`"
+		return suggestion{hint: "write `retry every 1 until +N`, or with `waiting queue` `wait until +N`"}
 	case slices.Contains([]string{"lease", "expire", "expires", "duration", "seconds", "px", "ex"}, lower) && slices.Contains(rule.suffixes, "ttl"):
-		return "write `ttl N`"
+		return suggestion{hint: "write `ttl N`"}
 	case endless(word) && slices.Contains(rule.suffixes, "ttl"):
-		return "write `ttl none`"
+		return suggestion{hint: "write `ttl none`"}
 	case endless(word) && rule.verb == Pause:
-		return crashHint
+		return suggestion{hint: crashHint}
 	}
 	declare := ""
 	if rule.of == ofLocks && before == nil && !isNumber {

@@ -29,7 +29,7 @@ func (f *file) unexpected(r *row, pos lexer.Position, message string) {
 		return
 	}
 	if word, from := hyphenSlip(r, i); word != "" {
-		f.syntaxFault(r, CodeSyntax, f.textSpan(r.tokens[from].Pos, word), quote(word)+" is not a word of the language", "", didYouMean(word, hyphenWords(), ""))
+		f.syntaxFaultWith(r, CodeSyntax, f.textSpan(r.tokens[from].Pos, word), quote(word)+" is not a word of the language", "", didYouMean(word, hyphenWords(), ""))
 		return
 	}
 	var before lexer.Token
@@ -69,9 +69,9 @@ func (f *file) unexpected(r *row, pos lexer.Position, message string) {
 	case want != "" && i > 1 && strings.Contains(comparisons, " "+before.Value+" ") && isSetting(r.tokens[i-2].Value) && !compared(r.tokens[i-2].Value):
 		f.syntaxFault(r, CodeSettingRef, f.tokenSpan(r.tokens[i-2]), notANumber(r.tokens[i-2].Value), conditionsCompare(), wordHint)
 	case want != "":
-		f.syntaxFault(r, CodeSyntax, at, "expected "+want+" after "+quote(before.Value)+", found "+found, "", p.strayHint())
+		f.syntaxFaultWith(r, CodeSyntax, at, "expected "+want+" after "+quote(before.Value)+", found "+found, "", p.strayHint())
 	default:
-		f.syntaxFault(r, CodeSyntax, at, "unexpected "+found, "Nothing more was expected on this line.", p.strayHint())
+		f.syntaxFaultWith(r, CodeSyntax, at, "unexpected "+found, "Nothing more was expected on this line.", p.strayHint())
 	}
 }
 

@@ -91,7 +91,7 @@ func (c *checker) guard(s *Step, g *guard) {
 			}
 		}
 		last := len(looks) - 1
-		c.fault(CodeUnknownSuffix, c.f.wordSpan(g.Word), quote(g.Word.Text)+" is not a guard",
+		c.f.faultWith(CodeUnknownSuffix, c.f.wordSpan(g.Word), quote(g.Word.Text)+" is not a guard",
 			"The resource looks "+strings.Join(looks[:last], ", ")+", or "+looks[last]+".", didYouMean(g.Word.Text, words, "write "+listed(usages)))
 	}
 }
