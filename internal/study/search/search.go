@@ -100,7 +100,7 @@ func New(p *engine.Program, limit int) (*Search, error) {
 		limit = DefaultLimit
 	}
 	s := &Search{m: walk.New(), rec: &engine.Record{}, limit: limit, deepest: MaxDepth, seed: maphash.MakeSeed()}
-	s.CancelWitnesses(context.Background())
+	s.stopWitness = func() error { return nil }
 	if err := s.Reset(p); err != nil {
 		return nil, err
 	}
