@@ -26,14 +26,6 @@ func (t *Teller) theSession(session, client int32) string {
 	return "its session"
 }
 
-// as writes under which owner id a step speaks, if it says so.
-func (t *Teller) as(s *engine.Step) string {
-	if !s.As && (s.Owner == s.Client || s.Owner < 0 || int(s.Owner) >= len(t.Record.Program.Owners)) {
-		return ""
-	}
-	return " as " + words.Value(t.Record.Program.Owners[s.Owner])
-}
-
 // explainSession says what came of a connect, a keepalive or a disconnect.
 func (t *Teller) explainSession(e *engine.Event, h *Happening) {
 	a := facts.At(t.Record.Asks, e.Index)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"dlock/engine"
+	"dlock/internal/source/steptext"
 	"dlock/internal/study"
 )
 
@@ -82,27 +83,7 @@ func List(words []string, and string) string {
 func Server(i int32) string { return "s" + Number(i+1) }
 
 // ServerList writes ascending server indices as the language does, folding neighbours: s1 s3..s5.
-func ServerList(indices []int32) string {
-	var b strings.Builder
-	for i := 0; i < len(indices); {
-		j := i
-		for j+1 < len(indices) && indices[j+1] == indices[j]+1 {
-			j++
-		}
-		if j == i+1 {
-			j = i // two are not worth a range
-		}
-		if i > 0 {
-			b.WriteByte(' ')
-		}
-		b.WriteString(Server(indices[i]))
-		if j > i {
-			b.WriteString(".." + Server(indices[j]))
-		}
-		i = j + 1
-	}
-	return b.String()
-}
+func ServerList(indices []int32) string { return steptext.Servers(indices, " ") }
 
 // Votes writes how many of those asked said yes.
 func Votes(yes, asked int32) string { return Grouped(yes) + " of " + Count(asked, "vote") }
