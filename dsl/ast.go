@@ -14,6 +14,8 @@ type Script struct {
 	// Locks and Resources have names, or there are none: then there is one lock and one resource.
 	Locks     []*Lock
 	Resources []*Resource
+	// Millis reports that the file writes its times with units. A tick is then a millisecond.
+	Millis bool
 
 	// Written is the text with every use and every list of clients written out, "" if there is nothing to write out. Offsets of
 	// spans are places in it; lines and columns are those of the file itself.

@@ -391,6 +391,8 @@ type Program struct {
 
 	Fairness bool // who overtakes whom is a question, at some lock: somebody waits in a queue, or a claim asks
 
+	Millis bool // a tick is a millisecond; it only affects how times are printed
+
 	// What is left to an adversary; all empty in an ordinary run.
 	Holes []Hole
 	Ties  bool // who goes first within a tick is open

@@ -202,7 +202,7 @@ func (u *Unit) newPlan(b *dsl.Block, kind dsl.BlockKind, axes []Axis, f *faultLi
 	sh := shaper{plan: p, ev: ev, texts: map[string]int32{}, effects: map[string]int32{}, owners: map[string]int32{}, clients: map[string]int32{}}
 	sh.locks(u.Script)
 	sh.layout(u.Script.Clients, roots)
-	sh.prog.Lines = u.lines
+	sh.prog.Lines, sh.prog.Millis = u.lines, u.Script.Millis
 	p.proto = &Binder{
 		evaluator: *ev, plan: p, prog: sh.prog,
 		bad: make([]bool, len(sh.prog.Steps)), gone: make([]bool, len(sh.prog.Steps)), claims: make([]ClaimValues, len(p.Claims)),
