@@ -16,6 +16,7 @@ type Script struct {
 	Resources []*Resource
 	// Millis reports that the file writes its times with units. A tick is then a millisecond.
 	Millis bool
+	times  map[string]bool // see IsTime
 
 	// Written is the text with every use and every list of clients written out, "" if there is nothing to write out. Offsets of
 	// spans are places in it; lines and columns are those of the file itself.
@@ -70,7 +71,8 @@ type AxisItem struct {
 	Span Span
 	Word string // a setting's word such as "strict"; then Lo and Hi are nil
 	Lo   Expr
-	Hi   Expr // nil: the single value Lo
+	Hi   Expr  // nil: the single value Lo
+	Unit int64 // the default step of a range of durations: the smallest unit that it is written in; otherwise 0
 }
 
 // Setting is one line such as "servers 5" or "fencing on".
@@ -104,10 +106,11 @@ type Expr interface {
 // The expression nodes. A condition is an expression whose operators are comparisons and "and", "or", "not"; the
 // checker keeps numbers and conditions apart.
 type (
-	// Num is a decimal literal.
+	// Num is a decimal literal, or a duration in milliseconds.
 	Num struct {
 		Value int64
 		At    Span
+		Unit  int64 // the smallest unit of a duration, in milliseconds; 0 for a bare number
 	}
 	// Ref names a let or a numeric setting.
 	Ref struct {

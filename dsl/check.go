@@ -83,6 +83,7 @@ type rangeRef struct {
 
 func check(f *file) *Script {
 	c := &checker{f: f, script: &Script{File: f.name, About: about(f.rows)}, runNames: map[string]Span{}, clients: map[string]bool{}, mentioned: map[string]bool{}}
+	c.script.Millis = f.firstUnit != nil
 	top := newScope(&c.script.Body, nil)
 	c.scopes = []*scope{top}
 	c.stack = []*frame{{kind: topFrame, scope: top}}

@@ -184,7 +184,7 @@ func (r *exprReader) operand(t *term) Expr {
 	inner := exprReader{c: r.c, settings: r.settings, where: r.where}
 	switch {
 	case t.Int != nil:
-		return &Num{Value: t.Int.value, At: at}
+		return t.Int.node(at)
 	case t.Paren != nil:
 		return inner.read(t.Paren)
 	case t.Call != nil:

@@ -70,7 +70,7 @@ func (c *checker) bound(b *bound) Expr {
 	var x Expr
 	switch {
 	case b.Int != nil:
-		x = &Num{Value: b.Int.value, At: inner}
+		x = b.Int.node(inner)
 	default:
 		x = &Ref{Name: b.Name, Setting: c.f.meansSetting(b.Name), At: inner}
 		if c.f.meansSetting(b.Name) {

@@ -132,6 +132,7 @@ func (f *file) writeOut() (*Script, Diagnostics) {
 	}
 	empty := w.unused()
 	out := &file{name: f.name, misnamed: map[string]bool{}, named: f.named, numbers: f.numbers, params: f.params, emptySteps: empty, broken: f.broken || f.faults.HasErrors(), written: &written{rows: f.rows, from: w.from}}
+	out.firstUnit = f.firstUnit
 	text := w.text.String()
 	w.tokens = append(w.tokens, lexer.EOFToken(lexer.Position{Offset: len(text)}))
 	out.split(text, w.tokens)

@@ -320,7 +320,7 @@ func spelled(r *row) []spelling {
 	for i, t := range r.tokens {
 		w := spelling{text: t.Value}
 		if t.Type == tokInt {
-			w.text = strings.TrimLeft(t.Value[:len(t.Value)-1], "0") + t.Value[len(t.Value)-1:]
+			w.text = trimZeros(t.Value)
 		}
 		if i > 0 {
 			before := r.tokens[i-1]

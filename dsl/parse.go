@@ -44,6 +44,8 @@ type file struct {
 	// emptySteps says that some use does nothing, which has been told.
 	emptySteps bool
 	written    *written // of a file that was written out: where its lines come from
+
+	firstUnit *lexer.Token // the first duration; nil in a file without units
 }
 
 // row is one line of the file.
@@ -232,18 +234,6 @@ func (f *file) checkTokens(r *row) bool {
 	}
 	depth := 0
 	for i, t := range r.tokens {
-		if i > 0 && nameByte(t.Value[0]) && r.tokens[i-1].Type == tokInt && adjacent(r.tokens[i-1], t) {
-			both := r.tokens[i-1].Value + t.Value
-			detail, hint := "A name starts with a letter, and a number is made of digits only.", ""
-			switch {
-			case isUnit(t.Value):
-				detail, hint = "A number has no unit: time is counted in ticks.", "write `"+r.tokens[i-1].Value+"`"
-			case t.Value[0] == '_':
-				hint = "write `" + strings.ReplaceAll(both, "_", "") + "`"
-			}
-			f.syntaxFault(r, CodeSyntax, f.textSpan(r.tokens[i-1].Pos, both), quote(both)+" is neither a number nor a name", detail, hint)
-			return false
-		}
 		switch t.Type {
 		case tokBad:
 			f.syntaxFault(r, CodeOddCharacter, f.tokenSpan(t), "the character "+quote(t.Value)+" means nothing here", "", oddHint(r, i))
@@ -261,8 +251,7 @@ func (f *file) checkTokens(r *row) bool {
 				return false
 			}
 		case tokInt:
-			if _, ok := parseDecimal(t.Value); !ok && (i < len(r.tokens)-1 || r.manyMembers() == nil) {
-				f.syntaxFault(r, CodeNumberTooLarge, f.tokenSpan(t), "the number "+quote(t.Value)+" is too large", "Numbers are whole and at most 9223372036854775807.", "")
+			if !f.checkNumber(r, i) {
 				return false
 			}
 		case tokSign:

@@ -262,16 +262,3 @@ func expect(lex *lexer.PeekingLexer, sign string) error {
 func unexpected(lex *lexer.PeekingLexer, expected string) error {
 	return &participle.UnexpectedTokenError{Unexpected: *lex.Peek(), Expect: expected}
 }
-
-// decimal is an integer. 010 is ten.
-type decimal struct {
-	value    int64
-	tooLarge bool
-	size     int
-}
-
-func parseInt(lex *lexer.PeekingLexer) *decimal {
-	digits := lex.Next().Value
-	n, err := strconv.ParseInt(digits, 10, 64)
-	return &decimal{value: n, tooLarge: err != nil, size: len(digits)}
-}

@@ -97,12 +97,8 @@ func scanToken(s string) (kind lexer.TokenType, size int) {
 		return tokComment, lineEnd(s)
 	case c == '"':
 		return scanString(s)
-	case isDigit(c):
-		n := 1
-		for n < len(s) && isDigit(s[n]) {
-			n++
-		}
-		return tokInt, n
+	case isDigit(c) || c == '.' && scanNumber(s) > 0:
+		return tokInt, scanNumber(s)
 	case nameByte(c):
 		return scanWord(s)
 	case strings.HasPrefix(s, ".."):
