@@ -12,7 +12,7 @@ func cutCell(s *study.Sweep) string {
 	if s.Cut == nil {
 		return ""
 	}
-	return "The horizon decides a result, first in the cell " + words.CellName(s.Cut.At) + ". " + run.Cutoff(s.Cut.Cutoff, s.Clients)
+	return "The horizon decides a result, first in the cell " + words.CellName(s.Cut.At) + ". " + run.Cutoff(s.Cut.Cutoff, s.Clients, words.Unit{})
 }
 
 // shortHorizon warns of a horizon that may decide the results of a family; "" if it does not.

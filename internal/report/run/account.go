@@ -48,15 +48,15 @@ func (t *Teller) quietData() string {
 	case t.Audit.Writes == 0:
 		return words.Join([]string{"Nothing was written. " + final + ", as at the start.", t.leaks()}, " ")
 	case w != nil:
-		return final + ", after " + words.Count(t.Audit.Writes, "write") + ". " + t.Client(w.Client) + "'s `write` at " + words.Tick(w.Applied.Tick) +
+		return final + ", after " + words.Count(t.Audit.Writes, "write") + ". " + t.Client(w.Client) + "'s `write` at " + t.Tick(w.Applied.Tick) +
 			" replaced what was there."
 	case t.Audit.Writes == 1:
 		return final + ", from the one write that was accepted."
 	}
 	s := final + ", after " + words.Count(t.Audit.Writes, "write") + "."
 	if first, again := t.WroteTwice(); first != nil {
-		return s + " " + t.Client(first.Client) + " never learned that its write of " + words.Tick(first.Applied.Tick) + " was accepted, and wrote the same again at " +
-			words.Tick(again.Applied.Tick) + "."
+		return s + " " + t.Client(first.Client) + " never learned that its write of " + t.Tick(first.Applied.Tick) + " was accepted, and wrote the same again at " +
+			t.Tick(again.Applied.Tick) + "."
 	}
 	return s + " No write was lost."
 }
@@ -68,20 +68,20 @@ func (t *Teller) overwritten(final string, f *audit.Finding) string {
 		return final + ", after a stale write."
 	}
 	a, b := t.Client(late.Client), t.Client(by.Client)
-	when := words.Tick(late.Applied.Tick)
+	when := t.Tick(late.Applied.Tick)
 	if a == b {
 		return final + ". At " + when + " a write of " + a + " with token " + words.Number(late.Token) + " landed on top of its own with token " +
-			words.Number(by.Token) + " of " + words.Tick(by.Applied.Tick) + "."
+			words.Number(by.Token) + " of " + t.Tick(by.Applied.Tick) + "."
 	}
 	if t.OutOfOrder(late, by) {
 		return final + ". At " + when + " " + a + "'s write was accepted with token " + words.Number(late.Token) + " after " + b + "'s with token " +
-			words.Number(by.Token) + " of " + words.Tick(by.Applied.Tick) + ", although " + a + " was granted the lock later than " + b + "."
+			words.Number(by.Token) + " of " + t.Tick(by.Applied.Tick) + ", although " + a + " was granted the lock later than " + b + "."
 	}
 	said := []string{final + ".", t.howLate(late) + "."}
 	if t.Writers[f.By].Unlocked != nil {
-		said = append(said, b+" wrote at "+words.Tick(by.Applied.Tick)+".")
+		said = append(said, b+" wrote at "+t.Tick(by.Applied.Tick)+".")
 	} else {
-		said = append(said, b+" got the lock and wrote at "+words.Tick(by.Applied.Tick)+".")
+		said = append(said, b+" got the lock and wrote at "+t.Tick(by.Applied.Tick)+".")
 	}
 	gone := t.Replaced(f.Index, f.By)
 	verb := "wrote"
@@ -102,7 +102,7 @@ func (t *Teller) overwritten(final string, f *audit.Finding) string {
 		what = a + " " + verb + ", although it knew that it did not hold the lock (" + t.told(k) + ")"
 	}
 	if r := t.LastRead(late); r != nil && late.Verb == engine.Append {
-		what += ": its value comes from its read at " + words.Tick(r.Applied.Tick)
+		what += ": its value comes from its read at " + t.Tick(r.Applied.Tick)
 		if late.Base >= by.Version {
 			what += ", which has " + b + "'s work in it"
 		}
@@ -121,13 +121,13 @@ func (t *Teller) otherLost(stale *audit.Finding) string {
 		return ""
 	}
 	lost, by := &t.Record.Writes[f.Index], &t.Record.Writes[f.By]
-	return t.Client(lost.Client) + "'s write at " + words.Tick(lost.Applied.Tick) + " is lost, too: " + t.Client(by.Client) + "'s write at " +
-		words.Tick(by.Applied.Tick) + " replaced it."
+	return t.Client(lost.Client) + "'s write at " + t.Tick(lost.Applied.Tick) + " is lost, too: " + t.Client(by.Client) + "'s write at " +
+		t.Tick(by.Applied.Tick) + " replaced it."
 }
 
 // told says how a client learned that it does not hold the lock.
 func (t *Teller) told(b *engine.Belief) string {
-	when := " at " + words.Tick(b.End.Tick)
+	when := " at " + t.Tick(b.End.Tick)
 	switch b.Ended {
 	case engine.ByNotice:
 		return "notice" + when
@@ -163,20 +163,20 @@ func (t *Teller) forgotten(final string, f *audit.Finding) string {
 		return final + ", and a write is lost."
 	}
 	a, b := t.Client(lost.Client), t.Client(by.Client)
-	s := final + ". " + a + "'s write at " + words.Tick(lost.Applied.Tick) + " is lost: "
+	s := final + ". " + a + "'s write at " + t.Tick(lost.Applied.Tick) + " is lost: "
 	if t.IsLeft(f.Index) {
-		s = final + ". " + a + "'s write at " + words.Tick(lost.Applied.Tick) + " vanished, although its text is there: "
+		s = final + ". " + a + "'s write at " + t.Tick(lost.Applied.Tick) + " vanished, although its text is there: "
 	}
-	landed := ", and its write landed at " + words.Tick(by.Applied.Tick) + "."
+	landed := ", and its write landed at " + t.Tick(by.Applied.Tick) + "."
 	switch r, n := t.LastRead(by), t.MissedRead(lost, by); {
 	case a == b:
-		return s + "its write of " + words.Tick(by.Applied.Tick) + " was computed from an older copy."
+		return s + "its write of " + t.Tick(by.Applied.Tick) + " was computed from an older copy."
 	case n != nil && r != nil:
-		return s + b + " appended to the copy of its read at " + words.Tick(r.Applied.Tick) + " and " + t.neverRead(by) + " after its grant at " + words.Tick(n.Heard.Tick) + landed
+		return s + b + " appended to the copy of its read at " + t.Tick(r.Applied.Tick) + " and " + t.neverRead(by) + " after its grant at " + t.Tick(n.Heard.Tick) + landed
 	case n != nil:
-		return s + b + " " + t.neverRead(by) + " after its grant at " + words.Tick(n.Heard.Tick) + " and appended to an old copy" + landed
+		return s + b + " " + t.neverRead(by) + " after its grant at " + t.Tick(n.Heard.Tick) + " and appended to an old copy" + landed
 	case r != nil:
-		return s + b + " appended to the copy of its read at " + words.Tick(r.Applied.Tick) + ", from before " + a + "'s write" + landed
+		return s + b + " appended to the copy of its read at " + t.Tick(r.Applied.Tick) + ", from before " + a + "'s write" + landed
 	case by.Base == 0:
 		return s + b + " " + t.neverRead(by) + ", so it appended to the first value" + landed
 	}
@@ -190,7 +190,7 @@ func (t *Teller) lastHeldBack() string {
 		return ""
 	}
 	e := &t.Record.Events[i]
-	s := "At " + words.Tick(e.At.Tick) + " " + t.Client(e.Client) + " " + t.notSent(e) + ", because "
+	s := "At " + t.Tick(e.At.Tick) + " " + t.Client(e.Client) + " " + t.notSent(e) + ", because "
 	why, b := t.Invalid(e)
 	switch {
 	case e.Reason != engine.ReasonUnchecked && why == facts.NoEnd:
@@ -202,7 +202,7 @@ func (t *Teller) lastHeldBack() string {
 	case e.Reason != engine.ReasonUnchecked && why == facts.NoGrant:
 		s += "it had heard of no grant."
 	case e.Reason != engine.ReasonUnchecked:
-		s += "it " + withoutLease(why, b) + "."
+		s += "it " + t.withoutLease(why, b) + "."
 	case t.Checked(e):
 		s += "its last check did not say yes."
 	default:
@@ -227,7 +227,7 @@ func (t *Teller) refused(final string, i int32) string {
 	if many != "" {
 		s += "The resource " + many
 	} else {
-		s += "At " + words.Tick(w.Applied.Tick) + " the resource refused " + who + "'s write, because " + t.refusalOf(i)
+		s += "At " + t.Tick(w.Applied.Tick) + " the resource refused " + who + "'s write, because " + t.refusalOf(i)
 	}
 	switch {
 	case t.Writers[i].Refused != nil:
@@ -250,7 +250,7 @@ func (t *Teller) refusalOf(i int32) string {
 	switch w.Reason {
 	case engine.ReasonStale:
 		if at, ok := t.Applied(i, w.Highest); ok {
-			return "its token " + words.Number(w.Token) + " is lower than token " + words.Number(w.Highest) + ", applied at " + words.Tick(at)
+			return "its token " + words.Number(w.Token) + " is lower than token " + words.Number(w.Highest) + ", applied at " + t.Tick(at)
 		}
 		return "its token " + words.Number(w.Token) + " is lower than token " + words.Number(w.Highest) + ", which the resource knows"
 	case engine.ReasonStrict:

@@ -24,10 +24,10 @@ func (t *Teller) explainAcquire(e *engine.Event, h *Happening) {
 		}
 		h.Why += "; " + t.leasesOf(a, e.Index)
 		if every := t.Step(e.Step).Watchdog; every > 0 {
-			h.Why += "; renewed every " + words.Number(every)
+			h.Why += "; renewed every " + t.Tick(every)
 		}
 	case engine.Waiting:
-		h.Why, h.Calm = t.refusal(a, e.Index)+"; it asks again every "+words.Number(max(t.Step(e.Step).Retry, t.Step(e.Step).Look)), true
+		h.Why, h.Calm = t.refusal(a, e.Index)+"; it asks again every "+t.Tick(max(t.Step(e.Step).Retry, t.Step(e.Step).Look)), true
 	case engine.Denied:
 		h.Why = t.refusal(a, e.Index)
 		if tr := facts.At(t.Record.Trials, a.Trial); tr != nil && tr.End == engine.TrialHorizon {
@@ -70,22 +70,22 @@ func (t *Teller) leasesRun(a *engine.Attempt, index int32) string {
 		return "its leases have no end"
 	}
 	if t.Settings().Judge == engine.JudgeObserved {
-		return "over once seen unchanged for " + words.Number(ttl)
+		return "over once seen unchanged for " + t.Tick(ttl)
 	}
 	if t.Settings().Judge == engine.JudgeCaller {
 		if t.Skewed(a.Client, engine.None, a.Sent, engine.FaultClock, engine.FaultClockStop) {
-			return "leases for " + words.Number(ttl) + " from the send, by its own clock"
+			return "leases for " + t.Tick(ttl) + " from the send, by its own clock"
 		}
-		return "leases to " + words.Tick(a.Sent.Tick+ttl)
+		return "leases to " + t.Tick(a.Sent.Tick+ttl)
 	}
 	first, last := engine.Forever, engine.Tick(0)
 	for _, v := range t.Votes[index] {
 		if v := &t.Record.Votes[v]; v.Kind == engine.VoteYes || v.Kind == engine.VoteAgain {
 			if t.Skewed(engine.None, v.Server, v.Applied, engine.FaultClockStop) {
-				return "leases for " + words.Number(ttl) + " by the servers' clocks, not all of which move"
+				return "leases for " + t.Tick(ttl) + " by the servers' clocks, not all of which move"
 			}
 			if t.Rated(v.Server, v.Applied) {
-				return "leases for " + words.Number(ttl) + " by the servers' own clocks"
+				return "leases for " + t.Tick(ttl) + " by the servers' own clocks"
 			}
 			first, last = min(first, v.Applied.Tick), max(last, v.Applied.Tick)
 		}
@@ -94,9 +94,9 @@ func (t *Teller) leasesRun(a *engine.Attempt, index int32) string {
 	case engine.Forever:
 		return "no lease"
 	case last:
-		return "leases " + words.Interval(first, first+ttl)
+		return "leases " + t.Interval(first, first+ttl)
 	default:
-		return "leases to " + words.Stretch(first+ttl, last+ttl)
+		return "leases to " + t.Stretch(first+ttl, last+ttl)
 	}
 }
 
@@ -146,7 +146,7 @@ func (t *Teller) beside(a *engine.Attempt, v *engine.Vote) (who, closed string) 
 // lessMargin says how much of a ttl the client's own check does not count on.
 func (t *Teller) lessMargin() string {
 	if m := t.Settings().Margin; m > 0 {
-		return ", less the margin of " + words.Number(m) + ","
+		return ", less the margin of " + t.Tick(m) + ","
 	}
 	return ""
 }
@@ -236,7 +236,7 @@ func (t *Teller) refusal(a *engine.Attempt, index int32) string {
 		default:
 			parts = append(parts, b.who+where+b.closed)
 			if since, known := t.SeesSince(a.Client, b.servers, a.Decided); known && a.Outcome == engine.Denied {
-				parts = append(parts, t.Client(a.Client)+" has seen this since "+words.Tick(since))
+				parts = append(parts, t.Client(a.Client)+" has seen this since "+t.Tick(since))
 			}
 		}
 	}

@@ -25,9 +25,9 @@ func (t *Teller) news(e *engine.Event) string {
 func (t *Teller) orphaned(f *audit.Finding) string {
 	who := t.Client(f.Client)
 	if a := facts.At(t.Record.Attempts, f.Index); a != nil && a.Outcome == engine.Granted && a.Session > 0 {
-		return who + " is down, and from " + words.Tick(f.T) + " on others keep its " + t.sessionName(a.Session, a.Client) + ", so the lock stays taken"
+		return who + " is down, and from " + t.Tick(f.T) + " on others keep its " + t.sessionName(a.Session, a.Client) + ", so the lock stays taken"
 	}
-	s := "a quorum voted for " + who + " at " + words.Tick(f.T) + ", "
+	s := "a quorum voted for " + who + " at " + t.Tick(f.T) + ", "
 	b := t.Learns(f)
 	if b == nil {
 		if slices.ContainsFunc(facts.Places(t.Votes, f.Index), func(v int32) bool { return t.Record.Votes[v].Late }) {
@@ -42,5 +42,5 @@ func (t *Teller) orphaned(f *audit.Finding) string {
 	case engine.Renew:
 		by = "renews"
 	}
-	return s + "and " + who + " hears of it only when it " + by + " at " + words.Tick(b.Start.Tick)
+	return s + "and " + who + " hears of it only when it " + by + " at " + t.Tick(b.Start.Tick)
 }

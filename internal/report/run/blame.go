@@ -98,7 +98,7 @@ func (t *Teller) snapshotFault() string {
 	}
 	who := t.Client(by.Client)
 	if g := t.MissedRead(lost, by); g != nil {
-		return s + who + " " + t.neverRead(by) + " after its grant at " + words.Tick(g.Heard.Tick) + ". Put a `read` between the grant and the append."
+		return s + who + " " + t.neverRead(by) + " after its grant at " + t.Tick(g.Heard.Tick) + ". Put a `read` between the grant and the append."
 	}
 	return s + who + " worked on an old copy, and a token check on writes does not see that."
 }
@@ -114,9 +114,9 @@ func (t *Teller) intrusion() string {
 	if lost == nil || by == nil {
 		return s + "."
 	}
-	s += ": " + t.Client(lost.Client) + " wrote at " + words.Tick(lost.Applied.Tick)
+	s += ": " + t.Client(lost.Client) + " wrote at " + t.Tick(lost.Applied.Tick)
 	if lost.Sent.Tick < lost.Applied.Tick {
-		s = "The fault is a write without the lock: " + t.landed(lost) + " at " + words.Tick(lost.Applied.Tick)
+		s = "The fault is a write without the lock: " + t.landed(lost) + " at " + t.Tick(lost.Applied.Tick)
 	}
 	s += " while " + t.Client(by.Client) + " held the lock"
 	if why, _ := t.holdEnd(t.named(lost.Client), lost.Client, lost.Applied.Tick, lost.Token); why != "" {
@@ -169,18 +169,18 @@ func (t *Teller) bypass() string {
 		return "A write went past the lock. It did no harm."
 	}
 	w := facts.At(t.Record.Writes, f.Index)
-	s := "But at " + words.Tick(f.T) + " " + t.Client(f.Client) + " wrote without holding the lock"
+	s := "But at " + t.Tick(f.T) + " " + t.Client(f.Client) + " wrote without holding the lock"
 	if w != nil {
-		s = "But at " + words.Tick(f.T) + " " + t.Client(f.Client) + " " + t.did(w) + " without holding the lock"
+		s = "But at " + t.Tick(f.T) + " " + t.Client(f.Client) + " " + t.did(w) + " without holding the lock"
 		if w.Verb != engine.Do && w.Sent.Tick < w.Applied.Tick {
-			s = "But " + t.landed(w) + " at " + words.Tick(f.T) + ", when " + t.Client(f.Client) + " did not hold the lock"
+			s = "But " + t.landed(w) + " at " + t.Tick(f.T) + ", when " + t.Client(f.Client) + " did not hold the lock"
 		}
 		if k := t.Knew(w); k != nil {
-			s = "But " + t.Client(f.Client) + " knew that it did not hold the lock (" + t.told(k) + ") and " + t.did(w) + " at " + words.Tick(f.T)
+			s = "But " + t.Client(f.Client) + " knew that it did not hold the lock (" + t.told(k) + ") and " + t.did(w) + " at " + t.Tick(f.T)
 		}
 	}
 	if t.Shares(f.Client, f.T) {
-		return "But at " + words.Tick(f.T) + " " + t.Client(f.Client) + " wrote, though it only shares the lock. " + t.unharmed(f)
+		return "But at " + t.Tick(f.T) + " " + t.Client(f.Client) + " wrote, though it only shares the lock. " + t.unharmed(f)
 	}
 	s += words.Prefixed(": ", t.lostHold(f.Client, f.T, f.Token))
 	if w != nil && t.Assumed(w.Client, w.Sent) != nil {
@@ -207,7 +207,7 @@ func (t *Teller) kept() string {
 	if k == nil {
 		return ""
 	}
-	refused := "At " + words.Tick(k.Attempt.Decided.Tick) + " " + t.Client(k.Attempt.Client) + " was refused although nobody held the lock: " + t.Client(k.By)
+	refused := "At " + t.Tick(k.Attempt.Decided.Tick) + " " + t.Client(k.Attempt.Client) + " was refused although nobody held the lock: " + t.Client(k.By)
 	if k.UnderWay {
 		return refused + "'s attempt, which failed too, was still under way and had " + words.ServerList(k.Servers) + "."
 	}
@@ -273,12 +273,12 @@ func (t *Teller) unharmed(f *audit.Finding) string {
 		return "Nobody else did the same."
 	}
 	if o := t.ReplacedBy(w); o != nil {
-		return t.Client(o.Client) + "'s `write` at " + words.Tick(o.Applied.Tick) + " then replaced what it wrote."
+		return t.Client(o.Client) + "'s `write` at " + t.Tick(o.Applied.Tick) + " then replaced what it wrote."
 	}
 	refused, rival := t.Spared(w)
 	switch {
 	case refused != nil:
-		return "It did no harm only because " + t.Client(refused.Client) + "'s write at " + words.Tick(refused.Applied.Tick) +
+		return "It did no harm only because " + t.Client(refused.Client) + "'s write at " + t.Tick(refused.Applied.Tick) +
 			", which was computed without it, was refused (guard version)."
 	case rival == nil && t.OthersTold(w):
 		return "It did no harm."
@@ -288,6 +288,6 @@ func (t *Teller) unharmed(f *audit.Finding) string {
 		return "It did no harm: nobody else had been granted the lock since its own grant."
 	}
 	who := t.Client(rival.Client)
-	return "It did no harm only because " + who + ", which was granted the lock at " + words.Tick(rival.Heard.Tick) +
+	return "It did no harm only because " + who + ", which was granted the lock at " + t.Tick(rival.Heard.Tick) +
 		", had written nothing since and afterwards wrote nothing that was computed without it."
 }

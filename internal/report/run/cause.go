@@ -46,7 +46,7 @@ func (t *Teller) cause(f *audit.Finding) (clause, aside string) {
 	case audit.DoubleBelief:
 		for _, c := range [...]int32{f.Client, f.Other} {
 			if b := t.Assumed(c, engine.Moment{Tick: f.T + 1}); b != nil {
-				return "; " + t.Client(c) + " believes it without a grant since " + words.Tick(b.Start.Tick), ""
+				return "; " + t.Client(c) + " believes it without a grant since " + t.Tick(b.Start.Tick), ""
 			}
 		}
 		for _, c := range [...]int32{f.Other, f.Client} {
@@ -69,7 +69,7 @@ func (t *Teller) cause(f *audit.Finding) (clause, aside string) {
 			return "", ""
 		}
 		if r := t.LastRead(w); r != nil {
-			return ", read at " + words.Tick(r.Applied.Tick), ""
+			return ", read at " + t.Tick(r.Applied.Tick), ""
 		}
 		if w.Base == 0 {
 			return ", since it had read nothing", ""
@@ -82,7 +82,7 @@ func (t *Teller) cause(f *audit.Finding) (clause, aside string) {
 			return "", ""
 		}
 		if when, ok := t.Applied(f.Index, f.Applied); ok {
-			return ", applied at " + words.Tick(when), ""
+			return ", applied at " + t.Tick(when), ""
 		}
 	case audit.Starvation, audit.Deadlock:
 		return t.lastRefusal(f) + t.takenSince(f), ""
@@ -97,12 +97,12 @@ func (t *Teller) cause(f *audit.Finding) (clause, aside string) {
 func (t *Teller) ofOverlap(f *audit.Finding) string {
 	if q := facts.At(t.Record.Promises, f.Index); q != nil && !slices.ContainsFunc(t.Record.Leases, func(l engine.Lease) bool { return l.Promise == f.Index }) {
 		if t.LetInAgain(q) {
-			return "at " + words.Tick(q.Start.Tick) + " " + t.Client(q.Client) + ", which asks under the owner id of that lease, was let into it"
+			return "at " + t.Tick(q.Start.Tick) + " " + t.Client(q.Client) + ", which asks under the owner id of that lease, was let into it"
 		}
 		if t.Settings().OwnerCheck {
 			return t.Client(q.Client) + " asks under the owner id of that lease"
 		}
-		return "at " + words.Tick(q.Start.Tick) + " " + t.Client(q.Client) + " renewed a lease that was not its own, and " + words.Server(f.Server) +
+		return "at " + t.Tick(q.Start.Tick) + " " + t.Client(q.Client) + " renewed a lease that was not its own, and " + words.Server(f.Server) +
 			" did not check the owner"
 	}
 	for i := range t.Record.Leases {
@@ -110,7 +110,7 @@ func (t *Teller) ofOverlap(f *audit.Finding) string {
 		if l.Promise != f.By {
 			continue
 		}
-		where, when, lease := words.Server(l.Server), words.Tick(l.End.Tick), t.Client(l.Client)+"'s lease"
+		where, when, lease := words.Server(l.Server), t.Tick(l.End.Tick), t.Client(l.Client)+"'s lease"
 		switch l.Ended {
 		case engine.ByRestart:
 			return where + " forgot " + lease + " when it came up at " + when
@@ -161,7 +161,7 @@ func (t *Teller) ranAhead(client int32, l *engine.Lease) string {
 		if f.Rate != (engine.Rate{}) {
 			rate = f.Rate
 		} else if f.By > 0 && (t.Settings().Judge != engine.JudgeObserved || l.Start.Before(f.Start)) {
-			ahead = "whose clock had jumped ahead by " + words.Number(f.By) + " at " + words.Tick(f.Start.Tick)
+			ahead = "whose clock had jumped ahead by " + t.Tick(f.By) + " at " + t.Tick(f.Start.Tick)
 		}
 	}
 	if rate.Ticks > rate.Per {
@@ -227,7 +227,7 @@ func (t *Teller) wiped(f *audit.Finding) string {
 	for i := len(t.Record.Faults) - 1; i >= 0; i-- {
 		x := &t.Record.Faults[i]
 		if x.Kind == engine.FaultServerCrash && x.Restart == engine.RestartWiped && x.End.Before(g.Cast) {
-			return ", since " + words.Server(x.Server) + " came up at " + words.Tick(x.End.Tick) + " without its token counter"
+			return ", since " + words.Server(x.Server) + " came up at " + t.Tick(x.End.Tick) + " without its token counter"
 		}
 	}
 	return ""
@@ -252,7 +252,7 @@ func (t *Teller) neverHeard(f *audit.Finding) string {
 	}
 	for i := range t.Record.Faults {
 		if x := &t.Record.Faults[i]; x.Kind == engine.FaultClientCrash && x.Client == a.Client && x.Start.Before(a.Decided) {
-			return ": it crashes at " + words.Tick(x.Start.Tick)
+			return ": it crashes at " + t.Tick(x.Start.Tick)
 		}
 	}
 	var lost []int32

@@ -60,7 +60,7 @@ func (t *Teller) effects() string {
 	case t.Audit.Effects == 1:
 		for i := range t.Record.Writes {
 			if w := &t.Record.Writes[i]; w.Verb == engine.Do && w.Accepted {
-				said = t.effect(w) + " was done once, by " + t.Client(w.Client) + " at " + words.Tick(w.Applied.Tick) + "."
+				said = t.effect(w) + " was done once, by " + t.Client(w.Client) + " at " + t.Tick(w.Applied.Tick) + "."
 			}
 		}
 	}
@@ -68,7 +68,7 @@ func (t *Teller) effects() string {
 		return said
 	}
 	w := &t.Record.Writes[last]
-	when := " At " + words.Tick(w.Applied.Tick) + " "
+	when := " At " + t.Tick(w.Applied.Tick) + " "
 	if w.Reason == engine.ReasonOnce {
 		return said + when + t.Client(w.Client) + " asked for " + t.effect(w) + " again, and the resource knew that it was done (guard once)."
 	}
@@ -81,11 +81,11 @@ func (t *Teller) twice(f *audit.Finding) string {
 	if w == nil || by == nil {
 		return "An effect was done twice."
 	}
-	s := t.effect(w) + " was done twice, by " + t.Client(by.Client) + " at " + words.Tick(by.Applied.Tick) + " and "
+	s := t.effect(w) + " was done twice, by " + t.Client(by.Client) + " at " + t.Tick(by.Applied.Tick) + " and "
 	if f.Client != f.Other {
 		s += "by " + t.Client(w.Client) + " "
 	}
-	s += "at " + words.Tick(w.Applied.Tick) + "."
+	s += "at " + t.Tick(w.Applied.Tick) + "."
 	if n := t.Audit.Counts[audit.DoneTwice] - 1; n > 0 {
 		s += " There " + words.Plural(int(min(n, 2)), "is", "are") + " " + words.Count(n, "more repetition") + "."
 	}
@@ -123,9 +123,9 @@ func (t *Teller) doneAgain(f *audit.Finding) string {
 	case w == nil || by == nil:
 		return "an effect is carried out again"
 	case f.Client == f.Other:
-		return t.Client(f.Client) + " does " + t.effect(w) + " at " + words.Tick(f.T) + " again, after " + words.Tick(by.Applied.Tick)
+		return t.Client(f.Client) + " does " + t.effect(w) + " at " + t.Tick(f.T) + " again, after " + t.Tick(by.Applied.Tick)
 	}
-	return t.Client(f.Client) + " does " + t.effect(w) + " at " + words.Tick(f.T) + ", which " + t.Client(f.Other) + " did at " + words.Tick(by.Applied.Tick)
+	return t.Client(f.Client) + " does " + t.effect(w) + " at " + t.Tick(f.T) + ", which " + t.Client(f.Other) + " did at " + t.Tick(by.Applied.Tick)
 }
 
 // whyAgain says in a clause how an effect came to be carried out again.
@@ -149,7 +149,7 @@ func (t *Teller) before(f *audit.Finding) string {
 	if by.Client == f.Client {
 		who = "it"
 	}
-	return who + " did it at " + words.Tick(by.Applied.Tick) + ": done twice"
+	return who + " did it at " + t.Tick(by.Applied.Tick) + ": done twice"
 }
 
 // acceptedWord is what became of a write, or of an effect, that the resource did not refuse.

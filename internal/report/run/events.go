@@ -29,7 +29,7 @@ func (t *Teller) Happened(e *engine.Event) Happening {
 	default:
 		t.explain(e, s, &h)
 	}
-	h.repeatedWhy, h.Why = h.Why, timed(h.Why, e)
+	h.repeatedWhy, h.Why = h.Why, t.timed(h.Why, e)
 	if heardLater(e) || h.repeatedWhy == "" {
 		h.repeatedWhy = h.Why
 	}
@@ -37,12 +37,12 @@ func (t *Teller) Happened(e *engine.Event) Happening {
 }
 
 // timed appends to a reason when the request was sent and when its answer was heard, if those are other ticks than the event's.
-func timed(why string, e *engine.Event) string {
+func (t *Teller) timed(why string, e *engine.Event) string {
 	if e.Outcome != engine.Sent && e.Sent < e.At.Tick {
-		why = words.Join([]string{why, "sent at " + words.Tick(e.Sent)}, "; ")
+		why = words.Join([]string{why, "sent at " + t.Tick(e.Sent)}, "; ")
 	}
 	if heardLater(e) {
-		why = words.Join([]string{why, "heard at " + words.Tick(e.Heard)}, "; ")
+		why = words.Join([]string{why, "heard at " + t.Tick(e.Heard)}, "; ")
 	}
 	return why
 }
@@ -50,7 +50,7 @@ func timed(why string, e *engine.Event) string {
 func heardLater(e *engine.Event) bool { return e.Heard != engine.Forever && e.Heard > e.At.Tick }
 
 // Unanswered describes the consequence of a request, other than a write, whose answer never comes.
-func Unanswered(e *engine.Event) string { return timed(unheard(e), e) }
+func (t *Teller) Unanswered(e *engine.Event) string { return t.timed(unheard(e), e) }
 
 // unheard says what an answer that never comes leaves behind.
 func unheard(e *engine.Event) string {
@@ -87,7 +87,7 @@ func (t *Teller) explain(e *engine.Event, s *engine.Step, h *Happening) {
 		t.explainWrite(e, s, h)
 	case engine.Pause:
 		if p := facts.At(t.Record.Pauses, e.Index); p != nil {
-			h.Outcome, h.Why = "paused", "executes nothing in "+words.Interval(p.Start.Tick, p.End)
+			h.Outcome, h.Why = "paused", "executes nothing in "+t.Interval(p.Start.Tick, p.End)
 		}
 	case engine.Notice:
 		h.Outcome, h.Why = "knows", "that it no longer holds the lock"
@@ -99,7 +99,7 @@ func (t *Teller) explain(e *engine.Event, s *engine.Step, h *Happening) {
 	case engine.Crash:
 		h.Outcome, h.Why = "gone", "its later steps do not happen"
 		if f := facts.At(t.Record.Faults, e.Index); f != nil && f.End.Tick != engine.Forever {
-			h.Why = "none of its steps happen before its restart at " + words.Tick(f.End.Tick)
+			h.Why = "none of its steps happen before its restart at " + t.Tick(f.End.Tick)
 		}
 	case engine.ClientRestart:
 		h.Outcome, h.Why = "up", "with an empty memory"
@@ -139,9 +139,9 @@ func (t *Teller) explainFault(e *engine.Event, s *engine.Step, h *Happening) {
 				h.Why = "its own clock no longer moves"
 			}
 		case r.Ticks > r.Per:
-			h.Outcome, h.Why = "fast", perWorld(r)
+			h.Outcome, h.Why = "fast", t.perWorld(r)
 		case r.Ticks < r.Per:
-			h.Outcome, h.Why = "slow", perWorld(r)
+			h.Outcome, h.Why = "slow", t.perWorld(r)
 		case r != engine.Rate{}:
 			h.Outcome, h.Why = "in step", "with the world again"
 		}
@@ -161,6 +161,6 @@ func (t *Teller) explainFault(e *engine.Event, s *engine.Step, h *Happening) {
 }
 
 // perWorld says how much a clock with a rate counts.
-func perWorld(r engine.Rate) string {
-	return words.Count(r.Ticks, "tick") + " for every " + words.Number(r.Per) + " of the world"
+func (t *Teller) perWorld(r engine.Rate) string {
+	return t.Length(engine.Tick(r.Ticks)) + " for every " + t.Tick(engine.Tick(r.Per)) + " of the world"
 }

@@ -17,16 +17,16 @@ func (t *Teller) Finding(f *audit.Finding) string {
 	case audit.Overlap:
 		p, q := facts.At(t.Record.Promises, f.By), facts.At(t.Record.Promises, f.Index)
 		if p == nil || q == nil {
-			return words.Server(f.Server) + " promises itself to two clients " + words.During(f.T, f.End)
+			return words.Server(f.Server) + " promises itself to two clients " + t.During(f.T, f.End)
 		}
-		return words.Server(f.Server) + " promises itself to " + t.Client(p.Client) + " " + words.During(p.Start.Tick, p.End.Tick) +
-			" and to " + t.Client(q.Client) + " " + words.During(q.Start.Tick, q.End.Tick) + t.beyond(f)
+		return words.Server(f.Server) + " promises itself to " + t.Client(p.Client) + " " + t.During(p.Start.Tick, p.End.Tick) +
+			" and to " + t.Client(q.Client) + " " + t.During(q.Start.Tick, q.End.Tick) + t.beyond(f)
 	case audit.DoubleHold:
-		return "a quorum is promised to " + other + " and to " + who + " at once, " + words.During(f.T, f.End) + t.beyond(f)
+		return "a quorum is promised to " + other + " and to " + who + " at once, " + t.During(f.T, f.End) + t.beyond(f)
 	case audit.DoubleBelief:
-		return other + " and " + who + " both believe that they hold the lock, " + words.During(f.T, f.End) + t.beyond(f)
+		return other + " and " + who + " both believe that they hold the lock, " + t.During(f.T, f.End) + t.beyond(f)
 	case audit.StaleWrite:
-		return "at " + words.Tick(f.T) + " " + who + "'s token " + words.Number(f.Token) + " is accepted after " + t.earlier(f)
+		return "at " + t.Tick(f.T) + " " + who + "'s token " + words.Number(f.Token) + " is accepted after " + t.earlier(f)
 	case audit.LostUpdate:
 		return t.vanished(f)
 	case audit.DoneTwice:
@@ -37,31 +37,31 @@ func (t *Teller) Finding(f *audit.Finding) string {
 			why = who + " is not the holder"
 		}
 		if w := facts.At(t.Record.Writes, f.Index); w != nil && w.Verb == engine.Do {
-			return t.deed(w) + " is done at " + words.Tick(f.T) + ", though " + why
+			return t.deed(w) + " is done at " + t.Tick(f.T) + ", though " + why
 		}
-		return who + "'s write at " + words.Tick(f.T) + " is accepted, though " + why
+		return who + "'s write at " + t.Tick(f.T) + " is accepted, though " + why
 	case audit.TokenRegress:
-		return who + "'s grant at " + words.Tick(f.T) + " has token " + words.Number(f.Token) + ", which is not higher than token " +
+		return who + "'s grant at " + t.Tick(f.T) + " has token " + words.Number(f.Token) + ", which is not higher than token " +
 			words.Number(f.Applied) + " granted before"
 	case audit.RefusedHolder:
 		s := who + "'s write"
 		if w := facts.At(t.Record.Writes, f.Index); w != nil {
 			s = t.deed(w)
 		}
-		s += " at " + words.Tick(f.T) + " is refused, though " + who + " is the holder: its token " + words.Number(f.Token)
+		s += " at " + t.Tick(f.T) + " is refused, though " + who + " is the holder: its token " + words.Number(f.Token)
 		if f.Applied == f.Token {
 			return s + " was already used"
 		}
 		return s + " is lower than " + words.Number(f.Applied)
 	case audit.Unfair:
-		return who + " is granted the lock at " + words.Tick(f.T) + ", though " + other + ", which came earlier, still waits"
+		return who + " is granted the lock at " + t.Tick(f.T) + ", though " + other + ", which came earlier, still waits"
 	case audit.Starvation, audit.Deadlock:
 		return t.stillAsking(f)
 	case audit.Orphan:
 		return t.orphaned(f)
 	}
 	if e := facts.At(t.Record.Events, f.Index); e != nil {
-		return who + "'s " + e.Verb.String() + " at " + words.Tick(f.T) + ": " + words.Meaning(f.Law)
+		return who + "'s " + e.Verb.String() + " at " + t.Tick(f.T) + ": " + words.Meaning(f.Law)
 	}
 	return words.Meaning(f.Law)
 }
@@ -105,7 +105,7 @@ func (t *Teller) earlier(f *audit.Finding) string {
 	if w.Client == f.Client {
 		who = "its own "
 	}
-	return who + token + ", applied at " + words.Tick(w.Applied.Tick)
+	return who + token + ", applied at " + t.Tick(w.Applied.Tick)
 }
 
 func (t *Teller) vanished(f *audit.Finding) string {
@@ -113,15 +113,15 @@ func (t *Teller) vanished(f *audit.Finding) string {
 	if lost == nil || by == nil {
 		return t.Client(f.Other) + "'s write vanishes"
 	}
-	return t.Client(lost.Client) + "'s write of " + words.Tick(lost.Applied.Tick) + " vanishes under " + t.Client(by.Client) + "'s of " +
-		words.Tick(by.Applied.Tick) + ", which is based on version " + words.Number(by.Base)
+	return t.Client(lost.Client) + "'s write of " + t.Tick(lost.Applied.Tick) + " vanishes under " + t.Client(by.Client) + "'s of " +
+		t.Tick(by.Applied.Tick) + ", which is based on version " + words.Number(by.Base)
 }
 
 func (t *Teller) stillAsking(f *audit.Finding) string {
 	who := t.Client(f.Client)
 	tr := facts.At(t.Record.Trials, f.Index)
 	if tr == nil {
-		return who + " still asks at " + words.Tick(f.T)
+		return who + " still asks at " + t.Tick(f.T)
 	}
 	if other := t.inTheWay(f.Index); other != "" {
 		if slices.ContainsFunc(t.Record.Attempts, func(a engine.Attempt) bool { return a.Trial == f.Index }) {
@@ -129,12 +129,12 @@ func (t *Teller) stillAsking(f *audit.Finding) string {
 		}
 		return who + " waits for " + other + " and so never asks for " + t.Lock()
 	}
-	s := who + " asks from " + words.Tick(tr.First) + " to " + words.Tick(tr.Last) + " (" + words.Count(tr.Polls, "time") + ") "
+	s := who + " asks from " + t.Tick(tr.First) + " to " + t.Tick(tr.Last) + " (" + words.Count(tr.Polls, "time") + ") "
 	if tr.Polls == 1 {
-		s = who + " asks at " + words.Tick(tr.First) + " "
+		s = who + " asks at " + t.Tick(tr.First) + " "
 	}
 	if t.Step(tr.Step).Wait {
-		s = who + " waits from " + words.Tick(tr.First) + " "
+		s = who + " waits from " + t.Tick(tr.First) + " "
 	}
 	if f.Law == audit.Deadlock {
 		return s + "and nothing that still happens would free a quorum"
@@ -197,7 +197,7 @@ func (t *Teller) holdEnd(who mention, client int32, when engine.Tick, token int6
 	default:
 		return "", engine.Forever
 	}
-	return why + " at " + words.Tick(l.Lease.End.Tick), l.Lease.End.Tick
+	return why + " at " + t.Tick(l.Lease.End.Tick), l.Lease.End.Tick
 }
 
 // neverRead says that the client of a write had not read, with "never" only if it does not read later either.
@@ -218,7 +218,7 @@ func (t *Teller) takenSince(f *audit.Finding) string {
 	}
 	for _, g := range slices.Backward(t.Record.Grants) {
 		if !g.Again && tr.Ended.Before(g.Cast) {
-			return "; after that, " + t.Client(g.Client) + " takes the lock at " + words.Tick(g.Cast.Tick)
+			return "; after that, " + t.Client(g.Client) + " takes the lock at " + t.Tick(g.Cast.Tick)
 		}
 	}
 	return ""

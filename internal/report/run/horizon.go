@@ -6,17 +6,17 @@ import (
 )
 
 // Cutoff says that the horizon decided a result, and what a longer one changes. It returns "" for nil.
-func Cutoff(c *rerun.Cutoff, clients []string) string {
+func Cutoff(c *rerun.Cutoff, clients []string, u words.Unit) string {
 	if c == nil {
 		return ""
 	}
-	cuts := "`horizon " + words.Tick(c.At) + "` cuts this run short"
+	cuts := "`horizon " + u.Tick(c.At) + "` cuts this run short"
 	if c.Longer == 0 {
 		return cuts + ", and what would follow is not known: it takes more retries or renewals than one run may have. Use longer periods or fewer servers."
 	}
 	var changes []string
 	if e := c.Event; e != nil {
-		changes = append(changes, clients[e.Client]+"'s "+e.Verb.String()+" ends as "+e.Outcome.String()+" at "+words.Tick(e.At.Tick))
+		changes = append(changes, clients[e.Client]+"'s "+e.Verb.String()+" ends as "+e.Outcome.String()+" at "+u.Tick(e.At.Tick))
 	}
 	if c.Final {
 		changes = append(changes, "the final value differs")
@@ -28,7 +28,7 @@ func Cutoff(c *rerun.Cutoff, clients []string) string {
 		changes = append(changes, words.LawList(c.Unbroken)+words.Plural(n, " is", " are")+" not broken")
 	}
 	if c.Observed > 0 {
-		changes = append(changes, "renewals go on until the claim at "+words.Tick(c.Observed))
+		changes = append(changes, "renewals go on until the claim at "+u.Tick(c.Observed))
 	}
-	return cuts + ": with `horizon " + words.Tick(c.Longer) + "`, " + words.List(changes, "and") + "."
+	return cuts + ": with `horizon " + u.Tick(c.Longer) + "`, " + words.List(changes, "and") + "."
 }

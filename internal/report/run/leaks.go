@@ -47,13 +47,13 @@ func (t *Teller) leak(l facts.Leak) string {
 	case t.KeptAlive(l):
 		free = ", which is not free again as long as the keepalives go on."
 	case t.Outlasts(l):
-		free = ", which askers still judged to be taken after its lease ended at " + words.Tick(l.End) + "."
+		free = ", which askers still judged to be taken after its lease ended at " + t.Tick(l.End) + "."
 	case t.Delayed(l):
-		free = ", which was free again after the lock-delay that began at " + words.Tick(l.End) + "."
+		free = ", which was free again after the lock-delay that began at " + t.Tick(l.End) + "."
 	default:
-		free = ", which was free again at " + words.Tick(l.End) + "."
+		free = ", which was free again at " + t.Tick(l.End) + "."
 	}
-	when := " at " + words.Tick(l.From.Tick)
+	when := " at " + t.Tick(l.From.Tick)
 	if l.Crash {
 		return t.Client(l.Client) + " crashed" + when + " while it had " + what + free
 	}
@@ -84,7 +84,7 @@ func (t *Teller) lostPlaces() string {
 		if p.Ended == engine.PlaceOver {
 			why = t.theSession(t.Record.Attempts[p.Attempt].Session, p.Client) + " was over"
 		}
-		s := t.Client(p.Client) + " lost its place in the queue at " + words.Tick(p.End.Tick) + ", because " + why
+		s := t.Client(p.Client) + " lost its place in the queue at " + t.Tick(p.End.Tick) + ", because " + why
 		if f := t.First(audit.Starvation); f == nil || f.Client != p.Client { // which says the rest
 			s += ", and never got " + t.Lock()
 		}

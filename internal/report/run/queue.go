@@ -16,7 +16,7 @@ func (t *Teller) queued(e *engine.Event, h *Happening) {
 	case p == nil:
 		h.Why = "too few servers ever have the request"
 	case p.Joined.Tick > e.At.Tick:
-		h.Why = "reaches the queue at " + words.Tick(p.Joined.Tick) + ", as number " + words.Number(number)
+		h.Why = "reaches the queue at " + t.Tick(p.Joined.Tick) + ", as number " + words.Number(number)
 	case p.Ended == engine.PlacePassed && !e.At.Before(p.End):
 		h.Why = "the lock passes to it at once, and it has not heard of that"
 	default:
@@ -41,9 +41,9 @@ func (t *Teller) notServed(a *engine.Attempt, index int32) string {
 	case p.Ended == engine.PlaceOver && facts.At(t.Record.Trials, a.Trial).End == engine.TrialDenied:
 		return t.theSession(a.Session, a.Client) + " ends"
 	case p.Ended == engine.PlaceLost && !a.Decided.Before(p.End):
-		return "it lost its place in the queue at " + words.Tick(p.End.Tick)
+		return "it lost its place in the queue at " + t.Tick(p.End.Tick)
 	case p.Ended == engine.PlacePassed:
-		return "the lock passed to it at " + words.Tick(p.End.Tick) + ", and it never heard of that"
+		return "the lock passed to it at " + t.Tick(p.End.Tick) + ", and it never heard of that"
 	}
 	if o := t.Record.InFront(index); o != nil {
 		return t.Client(o.Client) + " stands before it and does not take its turn"
@@ -67,7 +67,7 @@ func (t *Teller) placeEnds() []ending {
 		var why string
 		switch a := &t.Record.Attempts[p.Attempt]; {
 		case p.Ended == engine.PlaceLost:
-			why = "its turn came at " + words.Tick(p.Turn.Tick) + ", and it did not take it"
+			why = "its turn came at " + t.Tick(p.Turn.Tick) + ", and it did not take it"
 		case p.Ended == engine.PlaceOver && (a.GaveUp || p.End.Before(a.Decided)):
 			why = t.theSession(a.Session, p.Client) + " is over"
 		default:
@@ -113,7 +113,7 @@ func (t *Teller) deadTurns() string {
 	if n == 0 {
 		return ""
 	}
-	free := "The lock was free for " + words.Count(ticks, "tick") + " while it waited for "
+	free := "The lock was free for " + t.Length(ticks) + " while it waited for "
 	switch {
 	case n == 1:
 		return free + t.Client(late[0]) + ", which did not take its turn."

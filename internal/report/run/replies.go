@@ -135,11 +135,11 @@ func (t *Teller) nothingLeft(e *engine.Event) string {
 			who = l.Client
 		}
 		if who == e.Client {
-			return "it had released its leases at " + words.Tick(l.End.Tick)
+			return "it had released its leases at " + t.Tick(l.End.Tick)
 		}
-		return t.Client(who) + "'s release at " + words.Tick(l.End.Tick) + " had freed it"
+		return t.Client(who) + "'s release at " + t.Tick(l.End.Tick) + " had freed it"
 	case engine.ByHandback:
-		return "it had handed its votes back at " + words.Tick(l.End.Tick)
+		return "it had handed its votes back at " + t.Tick(l.End.Tick)
 	}
 	return "its leases were over"
 }
@@ -182,5 +182,5 @@ func (t *Teller) underway(e *engine.Event) string {
 	case last <= e.Sent:
 		return "lands at once; the answer is under way"
 	}
-	return "under way, lands at " + words.Stretch(first, last)
+	return "under way, lands at " + t.Stretch(first, last)
 }

@@ -1,9 +1,11 @@
 package run
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"dlock/engine"
 	"dlock/internal/report/words"
@@ -28,11 +30,8 @@ func formOf(h *Happening) lineForm {
 	b.WriteString(h.Who + "\n" + h.What + "\n" + h.Outcome + "\n")
 	quoted, word := false, false
 	for why := h.Why; why != ""; {
-		n := 0
-		for n < len(why) && '0' <= why[n] && why[n] <= '9' {
-			n++
-		}
-		if number, err := strconv.ParseInt(why[:n], 10, 64); err == nil && !quoted && !word {
+		number, n, err := leadingNumber(why)
+		if err == nil && !quoted && !word {
 			f.numbers = append(f.numbers, number)
 			b.WriteByte(0)
 		} else {
@@ -48,6 +47,22 @@ func formOf(h *Happening) lineForm {
 	}
 	f.text = b.String()
 	return f
+}
+
+var leadingDuration = regexp.MustCompile(`^(\d+(\.\d+)?(ms|s|m|h))+`)
+
+// leadingNumber parses the integer or the duration at the start of s, and returns its length in bytes too.
+func leadingNumber(s string) (number int64, n int, err error) {
+	n = len(s) - len(strings.TrimLeft(s, "0123456789"))
+	if n == 0 {
+		return 0, 0, strconv.ErrSyntax
+	}
+	if text := leadingDuration.FindString(s); text != "" {
+		d, err := time.ParseDuration(text)
+		return d.Milliseconds(), len(text), err
+	}
+	number, err = strconv.ParseInt(s[:n], 10, 64)
+	return number, n, err
 }
 
 // follows tells whether the round before a place comes again there, each number as much higher as the time before. The rounds before
@@ -71,7 +86,7 @@ func follows(forms []lineForm, at, length int) bool {
 }
 
 // inRounds tells in one line what goes round and round, such as clients that take several locks in different orders and give them back.
-func inRounds(lines []Happening) []Happening {
+func (t *Teller) inRounds(lines []Happening) []Happening {
 	forms := make([]lineForm, len(lines))
 	for i := range lines {
 		forms[i] = formOf(&lines[i])
@@ -93,14 +108,14 @@ func inRounds(lines []Happening) []Happening {
 			continue
 		}
 		out = append(out, lines[at:at+length]...)
-		out = append(out, again(lines[at:at+length], lines[at+length:at+(rounds+1)*length], rounds))
+		out = append(out, t.again(lines[at:at+length], lines[at+length:at+(rounds+1)*length], rounds))
 		at += (rounds + 1) * length
 	}
 	return out
 }
 
 // again is the line for the rounds that follow a first one.
-func again(first, more []Happening, rounds int) Happening {
+func (t *Teller) again(first, more []Happening, rounds int) Happening {
 	var who []string
 	for i := range first {
 		if !slices.Contains(who, first[i].Who) {
@@ -112,6 +127,6 @@ func again(first, more []Happening, rounds int) Happening {
 	if len(first) > 1 {
 		h.What, h.Outcome = "the "+words.Number(len(first))+" lines above", "repeat"
 	}
-	h.Why = words.Count(engine.Tick(rounds), "time") + ", every " + words.Count(more[0].From-first[0].From, "tick")
+	h.Why = words.Count(engine.Tick(rounds), "time") + ", every " + t.Length(more[0].From-first[0].From)
 	return h
 }

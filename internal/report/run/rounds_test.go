@@ -44,7 +44,7 @@ func TestRounds(t *testing.T) {
 			lines = append(lines, Happening{From: engine.Tick(i), To: engine.Tick(i), Who: word[:1], Why: word[1:]})
 		}
 		var got []string
-		for _, h := range inRounds(lines) {
+		for _, h := range new(Teller).inRounds(lines) {
 			if h.Calm {
 				var n, every int
 				if _, err := fmt.Sscanf(h.Why, "%d times, every %d", &n, &every); err != nil {

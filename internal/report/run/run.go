@@ -21,11 +21,13 @@ func Quiet(p *page.Page, r *study.Run, o words.Options) {
 }
 
 // OneOrder says that a run shows one of the orders that its schedule leaves open.
-const OneOrder = "`ties any` leaves the order within a tick open. This run has the file's own order only; `dlock explore` checks all."
+func OneOrder(u words.Unit) string {
+	return "`ties any` leaves the order within a " + u.Either("tick", "millisecond") + " open. This run has the file's own order only; `dlock explore` checks all."
+}
 
 func ownOrder(p *page.Page, r *study.Run) {
 	if r.OwnOrder {
-		p.Para(page.Say(OneOrder))
+		p.Para(page.Say(OneOrder(words.UnitOf(r.Record.Program))))
 	}
 }
 
@@ -75,16 +77,16 @@ func Events(p *page.Page, t *Teller) {
 		return
 	}
 	if len(t.parts) > 0 {
-		lines = inRounds(lines)
+		lines = t.inRounds(lines)
 	}
-	g := p.Table(">tick", "who", "what", "", "")
+	g := p.Table(">"+t.TimeWord(), "who", "what", "", "")
 	g.Most = 28 // what came of it and why needs the room more than a line of many suffixes
 	for _, h := range lines {
 		outcome := h.Tone.Say(h.Outcome)
 		if h.Calm {
 			outcome = page.Dim.Say(h.Outcome)
 		}
-		g.Row(page.Say(words.Stretch(h.From, h.To)), page.Say(h.Who), page.Say(h.What), outcome, page.Say(h.Why))
+		g.Row(page.Say(t.Stretch(h.From, h.To)), page.Say(h.Who), page.Say(h.What), outcome, page.Say(h.Why))
 	}
 	if left > 0 {
 		p.Para(page.Dim.Say("and " + words.Count(left, "more event") + "; --format json has all"))

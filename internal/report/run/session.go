@@ -42,7 +42,7 @@ func (t *Teller) explainSession(e *engine.Event, h *Happening) {
 	case engine.Connected:
 		h.Why = "on " + part + ", " + t.sessionRuns(e)
 		if every := t.Step(e.Step).Watchdog; every > 0 {
-			h.Why += "; keepalives every " + words.Number(every)
+			h.Why += "; keepalives every " + t.Tick(every)
 		}
 	case engine.Denied:
 		h.Why = "only " + part + " answered"
@@ -91,9 +91,9 @@ func (t *Teller) sessionRuns(e *engine.Event) string {
 		}
 	}
 	if first == engine.Forever {
-		return "for " + words.Number(ttl) + " by the servers' clocks"
+		return "for " + t.Tick(ttl) + " by the servers' clocks"
 	}
-	return "to " + words.Stretch(first+ttl, last+ttl)
+	return "to " + t.Stretch(first+ttl, last+ttl)
 }
 
 // withLocks names the locks that ended with a session, "" if there were none.
@@ -191,7 +191,7 @@ func (t *Teller) unawareOf(client int32, locks uint16, at engine.Moment) string 
 
 // sessionRanOut says that a lease ended with its session, and which locks did, if there are several.
 func (t *Teller) sessionRanOut(who mention, l *engine.Lease) string {
-	s := who.its + " " + t.sessionName(l.Session, l.Client) + " ran out at " + words.Tick(l.End.Tick)
+	s := who.its + " " + t.sessionName(l.Session, l.Client) + " ran out at " + t.Tick(l.End.Tick)
 	if t.part == nil {
 		return s
 	}

@@ -86,7 +86,7 @@ func (t *Teller) clientLane(client int32) picture.Lane {
 	}
 	for _, i := range t.Holds[client] {
 		h := &t.Audit.Holders[i]
-		add(picture.Holds, h.Start, h.End, "holds "+words.Interval(h.Start, t.Known(h.End)))
+		add(picture.Holds, h.Start, h.End, "holds "+t.Interval(h.Start, t.Known(h.End)))
 	}
 	for _, i := range t.Beliefs[client] {
 		b := &t.Record.Beliefs[i]

@@ -221,7 +221,7 @@ func (t *Teller) leaseEnds() []ending {
 // Watched says, with judge observed, why somebody could take over the leases of some servers; "" with any other.
 func (t *Teller) Watched(servers []int32, m engine.Moment) string {
 	if client, since, known := t.Outwaited(servers, m); known {
-		return t.Client(client) + " has seen it unchanged since " + words.Tick(since)
+		return t.Client(client) + " has seen it unchanged since " + t.Tick(since)
 	}
 	return ""
 }

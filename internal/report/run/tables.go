@@ -62,7 +62,7 @@ func (t *Teller) leases(p *page.Page) {
 		case r.ended == engine.RanOut:
 			ended = "running out"
 		}
-		g.Row(page.Say(t.Client(r.client)), page.Say(words.Number(r.token)), page.Say(words.Interval(r.start, r.end)),
+		g.Row(page.Say(t.Client(r.client)), page.Say(words.Number(r.token)), page.Say(t.Interval(r.start, r.end)),
 			page.Say(ended), page.Say(words.ServerList(slices.Compact(r.servers))))
 	}
 	words.More(p, len(groups), "row")
@@ -80,7 +80,7 @@ func (t *Teller) writes(p *page.Page) {
 			break
 		}
 		w := &t.Record.Writes[i]
-		applied := words.Tick(w.Applied.Tick)
+		applied := t.Tick(w.Applied.Tick)
 		if w.Applied.Tick == engine.Forever {
 			applied = words.Blank
 		}
@@ -92,7 +92,7 @@ func (t *Teller) writes(p *page.Page) {
 		case engine.Do:
 			base, written = words.Blank, "do "+t.effect(w)
 		}
-		g.Row(page.Say(words.Tick(w.Sent.Tick)), page.Say(applied), page.Say(t.Client(w.Client)), page.Say(written), page.Say(base),
+		g.Row(page.Say(t.Tick(w.Sent.Tick)), page.Say(applied), page.Say(t.Client(w.Client)), page.Say(written), page.Say(base),
 			page.Say(words.Number(w.Token)), t.WriteTone(int32(i)).Say(t.verdictWord(int32(i))), page.Say(t.remark(int32(i))))
 	}
 	words.More(p, len(t.Record.Writes), "write")

@@ -32,12 +32,13 @@ func (t *Teller) untended(of facts.Upkeep, renewals string, m engine.Moment, una
 	if !ok || m.Before(last) || m.Tick <= t.Settings().Horizon {
 		return ""
 	}
-	return t.Client(of.Client) + "'s " + renewals + " at the horizon (" + words.Tick(t.Settings().Horizon) + ")"
+	return t.Client(of.Client) + "'s " + renewals + " at the horizon (" + t.Tick(t.Settings().Horizon) + ")"
 }
 
 // Teller tells one run in sentences.
 type Teller struct {
 	*facts.Trace
+	words.Unit
 	parts  []*Teller // for each resource, where there are several
 	part   *part     // of one of these
 	cutoff string
@@ -47,6 +48,6 @@ type Teller struct {
 
 // Tell gives the teller of a run.
 func Tell(r *study.Run) *Teller {
-	return &Teller{Trace: facts.New(r.Record, r.Audit), parts: tellParts(r), cutoff: Cutoff(r.Cutoff, r.Record.Program.Clients),
-		remedies: sync.OnceValue(r.Remedies)}
+	return &Teller{Trace: facts.New(r.Record, r.Audit), Unit: words.UnitOf(r.Record.Program), parts: tellParts(r),
+		cutoff: Cutoff(r.Cutoff, r.Record.Program.Clients, words.UnitOf(r.Record.Program)), remedies: sync.OnceValue(r.Remedies)}
 }

@@ -62,7 +62,7 @@ func (t *Teller) briefRefusal(i int32) string {
 	if many := t.refusedOften(i); many != "" {
 		s += many
 	} else {
-		s += "refused " + t.Client(w.Client) + "'s write at " + words.Tick(w.Applied.Tick) + ", because " + t.refusalOf(i)
+		s += "refused " + t.Client(w.Client) + "'s write at " + t.Tick(w.Applied.Tick) + ", because " + t.refusalOf(i)
 	}
 	if t.Writers[i].Refused != nil {
 		s += ", although " + t.Client(w.Client) + " held the lock"
@@ -81,13 +81,13 @@ func (t *Teller) refusedOften(i int32) string {
 	if mixed {
 		last = " for different reasons; the last was refused at "
 	}
-	return "refused " + t.Client(w.Client) + "'s writes " + words.Grouped(n) + " times" + last + words.Tick(w.Applied.Tick) + ", because " + t.refusalOf(i)
+	return "refused " + t.Client(w.Client) + "'s writes " + words.Grouped(n) + " times" + last + t.Tick(w.Applied.Tick) + ", because " + t.refusalOf(i)
 }
 
 // wrote says that a client wrote, and how it stood with the lock.
 func (t *Teller) wrote(o facts.Outcome) string {
 	w := &t.Record.Writes[o.Write]
-	who, when := t.Client(w.Client), " at "+words.Tick(w.Applied.Tick)
+	who, when := t.Client(w.Client), " at "+t.Tick(w.Applied.Tick)
 	switch t.Standing(o) {
 	case facts.LaterGrant:
 		return who + ", which was granted the lock later, wrote with the lower token" + when
@@ -115,7 +115,7 @@ func (t *Teller) wrote(o facts.Outcome) string {
 
 // landed says of a write that was under way for a while that it landed.
 func (t *Teller) landed(w *engine.WriteOp) string {
-	return t.Client(w.Client) + "'s write, sent at " + words.Tick(w.Sent.Tick) + ", landed"
+	return t.Client(w.Client) + "'s write, sent at " + t.Tick(w.Sent.Tick) + ", landed"
 }
 
 // over says which write a write came after, and whether it replaced it.
@@ -126,9 +126,9 @@ func (t *Teller) over(o facts.Outcome) string {
 		whose = "its own"
 	}
 	if t.Replaced(o.Write, o.Over) {
-		return " and replaced " + whose + " write of " + words.Tick(before.Applied.Tick)
+		return " and replaced " + whose + " write of " + t.Tick(before.Applied.Tick)
 	}
-	return ", after " + whose + " write of " + words.Tick(before.Applied.Tick)
+	return ", after " + whose + " write of " + t.Tick(before.Applied.Tick)
 }
 
 // briefFault names the place of the fault.

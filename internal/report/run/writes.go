@@ -62,7 +62,7 @@ func (t *Teller) writeReason(index int32, w *engine.WriteOp, s *engine.Step) str
 	if b.Stale != nil {
 		why += ", although token " + words.Number(b.Stale.Applied) + " was applied"
 		if by := facts.At(t.Record.Writes, b.Stale.By); by != nil {
-			why += " at " + words.Tick(by.Applied.Tick)
+			why += " at " + t.Tick(by.Applied.Tick)
 		}
 		why += ": a stale write"
 	}
@@ -74,7 +74,7 @@ func (t *Teller) writeReason(index int32, w *engine.WriteOp, s *engine.Step) str
 	} else if n > 0 {
 		why += "; "
 		if lost := facts.At(t.Record.Writes, b.Lost[0].Index); lost != nil {
-			why += t.Client(lost.Client) + "'s write of " + words.Tick(lost.Applied.Tick)
+			why += t.Client(lost.Client) + "'s write of " + t.Tick(lost.Applied.Tick)
 			if t.IsLeft(b.Lost[0].Index) {
 				why += " vanishes"
 			} else {
@@ -104,7 +104,7 @@ func (t *Teller) rejection(index int32, w *engine.WriteOp, s *engine.Step) strin
 	case engine.ReasonStale:
 		why := token + " is lower than " + words.Number(w.Highest) + ", "
 		if at, ok := t.Applied(index, w.Highest); ok {
-			why += "applied at " + words.Tick(at)
+			why += "applied at " + t.Tick(at)
 		} else {
 			why += "which the resource knows"
 		}
@@ -125,7 +125,7 @@ func (t *Teller) rejection(index int32, w *engine.WriteOp, s *engine.Step) strin
 		if s.BeforePlus {
 			deadline += w.Sent.Tick
 		}
-		return "it lands at " + words.Tick(w.Applied.Tick) + ", which is not before " + words.Tick(deadline)
+		return "it lands at " + t.Tick(w.Applied.Tick) + ", which is not before " + t.Tick(deadline)
 	}
 	if g := w.Reason.Guard(); g != "" {
 		return dsl.GuardRefusal(g)
@@ -151,14 +151,14 @@ func (t *Teller) heldBack(e *engine.Event) string {
 		case facts.OverByClock:
 			return "not sent: by " + who + "'s own clock its lease is over"
 		default:
-			return "not sent: " + who + " " + withoutLease(why, b)
+			return "not sent: " + who + " " + t.withoutLease(why, b)
 		}
 	}
 	return "not sent"
 }
 
 // withoutLease says of a client why it has no lease by its own reckoning; b is the belief that ended.
-func withoutLease(why facts.Invalidity, b *engine.Belief) string {
+func (t *Teller) withoutLease(why facts.Invalidity, b *engine.Belief) string {
 	if why == facts.NoSessionEnd {
 		return "had not heard how long the session lasts"
 	}
@@ -168,7 +168,7 @@ func withoutLease(why facts.Invalidity, b *engine.Belief) string {
 	case facts.NoGrant:
 		return "has heard of no grant"
 	}
-	when := " at " + words.Tick(b.End.Tick)
+	when := " at " + t.Tick(b.End.Tick)
 	switch b.Ended {
 	case engine.ByRelease:
 		return "had released the lock" + when

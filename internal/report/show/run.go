@@ -26,7 +26,7 @@ func runOf(r *study.Run) Run {
 		Numbers: Numbers{Final: t.Final(), Numbers: t.Numbers()},
 	}
 	if r.OwnOrder {
-		out.Verdict += "\n" + run.OneOrder
+		out.Verdict += "\n" + run.OneOrder(words.UnitOf(r.Record.Program))
 	}
 	for i := range lines {
 		out.Steps[i] = stepOf(&lines[i])

@@ -20,7 +20,8 @@ type File struct {
 	File     string `json:"file"`
 	Scenario string `json:"scenario"`
 	About    string `json:"about"`
-	Runs     []any  `json:"runs"` // jsonRun, jsonSweep and jsonExplore
+	Unit     string `json:"unit,omitempty"` // of all times; absent for ticks
+	Runs     []any  `json:"runs"`           // jsonRun, jsonSweep and jsonExplore
 	// Diagnostics is there only for a script that cannot be run.
 	Diagnostics []Diagnostic `json:"diagnostics,omitempty"`
 }
@@ -30,6 +31,7 @@ func Head(f *study.File) File {
 	out := File{Dlock: JsonVersion, Runs: []any{}}
 	if s := f.Script; s != nil {
 		out.File, out.Scenario, out.About = s.File, s.Title, s.About
+		out.Unit = Unit{s.Millis}.Symbol()
 	}
 	if len(f.Diagnostics) > 0 {
 		out.Diagnostics = DiagnosticsJSON(f.Diagnostics)

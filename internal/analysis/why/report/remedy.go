@@ -163,7 +163,7 @@ func (t *explainer) shown(r *why.Rerun) string {
 	}
 	if was, before := t.event(r.Shown.A); before != nil {
 		h := was.Happened(before)
-		return "at " + words.Tick(before.At.Tick) + " it does not happen that " + was.clause(before, &h)
+		return "at " + t.Tick(before.At.Tick) + " it does not happen that " + was.clause(before, &h)
 	}
 	return ""
 }
@@ -174,7 +174,7 @@ func (t *explainer) changedEvent(e *engine.Event, sameOutcome bool) string {
 		return t.brief(e)
 	}
 	h := t.Happened(e)
-	return "at " + words.Tick(e.At.Tick) + " " + t.clause(e, &h) + words.Prefixed(": ", h.Why)
+	return "at " + t.Tick(e.At.Tick) + " " + t.clause(e, &h) + words.Prefixed(": ", h.Why)
 }
 
 // brief words an event with what came of it, without the words of its line that say how it was asked.
@@ -183,17 +183,17 @@ func (t *explainer) brief(e *engine.Event) string {
 	deed := e.Verb.String()
 	switch {
 	case e.Client == engine.None || e.Outcome == engine.Done || e.Outcome == engine.Sent:
-		return "at " + words.Tick(e.At.Tick) + " " + t.clause(e, &h)
+		return "at " + t.Tick(e.At.Tick) + " " + t.clause(e, &h)
 	case e.Outcome == engine.Waiting:
 		comes := " is refused at first"
 		if a := facts.At(t.Record.Attempts, e.Index); a != nil && t.Record.Trials[a.Trial].End != engine.TrialGranted {
 			comes = " is never granted"
 		}
-		return h.Who + "'s " + deed + " at " + words.Tick(e.At.Tick) + comes
+		return h.Who + "'s " + deed + " at " + t.Tick(e.At.Tick) + comes
 	case e.Outcome == engine.Yes || e.Outcome == engine.No:
-		return h.Who + "'s " + deed + " at " + words.Tick(e.At.Tick) + " says " + e.Outcome.String()
+		return h.Who + "'s " + deed + " at " + t.Tick(e.At.Tick) + " says " + e.Outcome.String()
 	case e.Verb == engine.Read:
-		return "at " + words.Tick(e.At.Tick) + " " + t.clause(e, &h)
+		return "at " + t.Tick(e.At.Tick) + " " + t.clause(e, &h)
 	}
 	comes := " is " + e.Outcome.String()
 	switch e.Outcome {
@@ -206,7 +206,7 @@ func (t *explainer) brief(e *engine.Event) string {
 	case engine.Unheard:
 		comes = " gets no answer"
 	}
-	return h.Who + "'s " + deed + " at " + words.Tick(e.At.Tick) + comes
+	return h.Who + "'s " + deed + " at " + t.Tick(e.At.Tick) + comes
 }
 
 // change names a change as the language writes it, without its line. What is set for one lock of several has that lock's name.
@@ -231,16 +231,16 @@ func (t *explainer) changed(r *why.Rerun) string {
 		switch {
 		case c.Settings.LockDelay <= t.Record.Program.SettingsOf(max(c.Lock, 0)).LockDelay:
 		case c.Sampled && r.Helps():
-			return word + " (" + words.Number(c.Settings.LockDelay-1) + " is too short)"
+			return word + " (" + t.Tick(c.Settings.LockDelay-1) + " is too short)"
 		case c.Sampled:
-			return "the lock-delays sampled up to " + words.Number(c.Settings.LockDelay)
+			return "the lock-delays sampled up to " + t.Tick(c.Settings.LockDelay)
 		case r.Helps():
 			return word + " (the smallest)"
 		default:
-			return "any lock-delay up to " + words.Number(c.Settings.LockDelay)
+			return "any lock-delay up to " + t.Tick(c.Settings.LockDelay)
 		}
 	case why.Ends, why.Looks:
-		return string(c.Kind) + " " + words.Number(c.Ticks)
+		return string(c.Kind) + " " + t.Tick(c.Ticks)
 	case why.KeepState:
 		return "restarts that keep their state"
 	case why.KeepFence:
@@ -250,7 +250,7 @@ func (t *explainer) changed(r *why.Rerun) string {
 	case why.NoSteal, why.NoGiveUp:
 		return "no " + string(c.Kind)
 	case "guard before":
-		return "guard before " + words.Tick(c.Before)
+		return "guard before " + t.Tick(c.Before)
 	}
 	if name == "" {
 		return string(c.Kind)

@@ -57,7 +57,7 @@ func whyPage(s *dsl.Script, runs []Explained, full bool) *page.Page {
 		case e.Run.Inconclusive():
 			t.verdicts(p)
 		case len(e.Answers) == 0 && e.At != why.Anywhen && len(e.ticks()) > 0:
-			p.Para(page.Say("No law is broken at " + words.Tick(e.At) + ", but at " + words.List(e.ticks(), "and") + "."))
+			p.Para(page.Say("No law is broken at " + t.Tick(e.At) + ", but at " + words.List(e.ticks(), "and") + "."))
 		case len(e.Answers) == 0 && len(e.Only) > 0:
 			p.Para(page.Good.Say("ok"), page.Say("  "+words.List(words.LawNames(e.Only), "and")+" "+words.Are(len(e.Only))+" not broken."))
 		case len(e.Answers) == 0 && e.Run.Failed():
@@ -86,7 +86,7 @@ func (e *Explained) ticks() []string {
 	at = slices.Compact(at)
 	var out []string
 	for _, t := range at[:min(len(at), 10)] {
-		out = append(out, words.Tick(t))
+		out = append(out, words.UnitOf(e.Run.Record.Program).Tick(t))
 	}
 	return out
 }
@@ -122,15 +122,15 @@ func (t *explainer) answers(p *page.Page, answers []why.Answer, full bool) {
 			}
 			s += " This is " + which + " of " + words.Number(a.Count) + "."
 			if a.Next != engine.Forever {
-				s += " `--at " + words.Number(a.Next) + "` explains the next one."
+				s += " `--at " + t.Tick(a.Next) + "` explains the next one."
 			}
 		}
 		g.Row(page.Say(a.Law.Sign()), words.BrokenWord(a.Law, ""), page.Say(a.Law.String()), page.Say(s))
 	}
 	p.Section(page.Bold.Say("What led to it"))
-	head := []string{">tick", ">line", "breaks", "event"}
+	head := []string{">" + t.TimeWord(), ">line", "breaks", "event"}
 	if full {
-		head = []string{">tick", ">line", "leads to", "breaks", "event"}
+		head = []string{">" + t.TimeWord(), ">line", "leads to", "breaks", "event"}
 	}
 	chain := p.Table(head...)
 	for i := 0; i < len(w.Chain); i++ {
@@ -139,7 +139,7 @@ func (t *explainer) answers(p *page.Page, answers []why.Answer, full bool) {
 			i++
 			c = &w.Chain[i]
 		}
-		row := []page.Span{page.Say(words.Stretch(from, c.At.Tick)), page.Say(words.PlaceOf(t.Record.Program, c.Line).String()), page.Bad.Say(words.Signs(c.Breaks)), page.Say(said)}
+		row := []page.Span{page.Say(t.Stretch(from, c.At.Tick)), page.Say(words.PlaceOf(t.Record.Program, c.Line).String()), page.Bad.Say(words.Signs(c.Breaks)), page.Say(said)}
 		if full {
 			row = slices.Insert(row, 2, page.Say(words.Signs(c.Leads)))
 		}
@@ -192,7 +192,7 @@ func (t *explainer) link(l *why.Link) string {
 		if h == nil {
 			return ""
 		}
-		return t.Client(h.Client) + "'s leases end: it held " + of.Lock() + " " + words.During(h.Start, h.End) + "." + words.Prefixed(" It ", of.stillBelieves(h.Client, h.End))
+		return t.Client(h.Client) + "'s leases end: it held " + of.Lock() + " " + t.During(h.Start, h.End) + "." + words.Prefixed(" It ", of.stillBelieves(h.Client, h.End))
 	case why.LinkLease:
 		l := facts.At(of.Record.Leases, l.Index)
 		if l == nil {
@@ -239,7 +239,7 @@ func (t *explainer) stillBelieves(client int32, end engine.Tick) string {
 		if b.End.Tick == engine.Forever {
 			return "still believes that it holds it."
 		}
-		return "believes until " + words.Tick(b.End.Tick) + " that it holds it."
+		return "believes until " + t.Tick(b.End.Tick) + " that it holds it."
 	}
 	return ""
 }
@@ -255,7 +255,7 @@ func (t *explainer) sentence(e *engine.Event) string {
 	case e.Verb == engine.Notice, e.Verb == engine.Assume:
 		return t.clause(e, &h)
 	case e.Outcome == engine.Unheard && !e.Verb.Writes():
-		return h.Who + " hears no answer to its " + h.What + ": " + run.Unanswered(e)
+		return h.Who + " hears no answer to its " + h.What + ": " + t.Unanswered(e)
 	}
 	return words.Join([]string{t.clause(e, &h), h.Why}, ": ")
 }
@@ -323,9 +323,9 @@ func (t *explainer) clockChange(e *engine.Event, who string) string {
 	case s.ClockRate != engine.Rate{}:
 		return clock + t.numbered(e, " runs", " run") + " at rate " + s.ClockRate.String()
 	case s.ClockBy < 0:
-		return clock + t.numbered(e, " jumps ", " jump ") + words.Number(s.ClockBy)
+		return clock + t.numbered(e, " jumps ", " jump ") + t.Tick(s.ClockBy)
 	default:
-		return clock + t.numbered(e, " jumps +", " jump +") + words.Number(s.ClockBy)
+		return clock + t.numbered(e, " jumps +", " jump +") + t.Tick(s.ClockBy)
 	}
 }
 

@@ -1,0 +1,64 @@
+package words
+
+import (
+	"dlock/engine"
+	"dlock/internal/source/duration"
+)
+
+// Unit formats times: as bare ticks or, for a file with units, as durations.
+type Unit struct{ Millis bool }
+
+// UnitOf returns the unit of a program's times.
+func UnitOf(p *engine.Program) Unit { return Unit{p.Millis} }
+
+// Tick formats a time as a schedule writes it, or "never".
+func (u Unit) Tick(t engine.Tick) string {
+	if t == engine.Forever {
+		return "never"
+	}
+	return duration.Format(t, u.Millis)
+}
+
+// Interval formats a half-open interval; an endless one has no second bound.
+func (u Unit) Interval(start, end engine.Tick) string {
+	if end == engine.Forever {
+		return "[" + u.Tick(start) + ", …)"
+	}
+	return "[" + u.Tick(start) + ", " + u.Tick(end) + ")"
+}
+
+// During formats "in" and an interval, or "at" and its start if it is empty.
+func (u Unit) During(start, end engine.Tick) string {
+	if end <= start {
+		return "at " + u.Tick(start)
+	}
+	return "in " + u.Interval(start, end)
+}
+
+// Stretch formats a time, or the first and the last of several.
+func (u Unit) Stretch(from, to engine.Tick) string {
+	if from == to {
+		return u.Tick(from)
+	}
+	return u.Tick(from) + ".." + u.Tick(to)
+}
+
+// Length formats a length of time for a sentence: "3 ticks" or "1.5s".
+func (u Unit) Length(t engine.Tick) string { return u.Either(Count(t, "tick"), u.Tick(t)) }
+
+// Instant formats a point in time for a label: "tick 3" or "1.5s".
+func (u Unit) Instant(t engine.Tick) string { return u.Either("tick ", "") + u.Tick(t) }
+
+// TimeWord returns the heading of a column or an axis of times.
+func (u Unit) TimeWord() string { return u.Either("tick", "time") }
+
+// Symbol returns the value of the JSON key "unit", which is left out when empty.
+func (u Unit) Symbol() string { return u.Either("", "ms") }
+
+// Either picks the wording for a file in ticks or that for a file with units.
+func (u Unit) Either(ticks, units string) string {
+	if u.Millis {
+		return units
+	}
+	return ticks
+}
