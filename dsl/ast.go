@@ -261,6 +261,7 @@ type Step struct {
 	Afresh   bool          // acquire
 	GiveUp   Expr          // acquire: its client waits so many ticks for answers; nil: as long as it takes
 	Retry    *Retry        // acquire
+	Tries    Expr          // acquire with Retry: the most attempts, including the first; nil: no limit
 	Wait     *Wait         // acquire
 	Watchdog Expr          // acquire: "watchdog every", connect: "keepalive every"; nil if there is none
 	As       string        // an owner id other than the client's name or that of its last acquire or connect, "" for none

@@ -110,6 +110,9 @@ func (c *checker) items(s *Step, rule *verbRule, items []*item) {
 	} else if len(rule.needs) > 0 && !slices.ContainsFunc(rule.needs, func(n string) bool { return slices.Contains(kinds, n) }) {
 		c.fault(CodeMissingPart, c.f.rowSpan(c.row), quote(string(rule.verb))+" is not complete", "", needHint(rule, len(items) > 0 || len(s.Locks) > 0))
 	}
+	if i := slices.Index(kinds, "tries"); i >= 0 && s.Retry == nil {
+		c.fault(CodeMissingPart, c.f.span(items[i].Pos, items[i].EndPos), "`tries` needs `retry`", "It limits the attempts, and `retry` says how far apart they are.", "write `retry every K "+c.text(items[i])+"`")
+	}
 	c.alone(s, kinds, items)
 	for _, m := range s.Messages {
 		if s.Wait != nil && !m.Lost && !m.When.Plus {

@@ -50,6 +50,11 @@ type numberSuffix struct {
 var numberSuffixes = []numberSuffix{
 	{word: "watchdog", second: "every", slot: func(s *Step) *Expr { return &s.Watchdog }},
 	{word: "keepalive", second: "every", slot: func(s *Step) *Expr { return &s.Watchdog }},
+	{word: "tries", slot: func(s *Step) *Expr { return &s.Tries },
+		page: topic{name: "tries", what: "limit the attempts of a retry",
+			text:    "`retry every K tries N` asks at most N times, including the first, and is then denied. With `until`, the earlier limit applies.",
+			example: "at 0 A acquire ttl 10\nat 1 B acquire ttl 10 retry every 2 tries 3\n\nexpect at 5 B denied\n",
+			see:     "retry denied"}},
 }
 
 func numberSuffixOf(word string) *numberSuffix {
@@ -73,7 +78,7 @@ func numberSuffixTopics() []topic {
 
 var verbRules = [...]verbRule{
 	{verb: Acquire, by: byClient, of: ofLocks, outcomes: []string{"granted", "denied"},
-		suffixes: []string{"ttl", "shared", "on", "quorum", "steal", "give up", "retry", "wait", "watchdog", "as", "afresh", partArrives, partReply},
+		suffixes: []string{"ttl", "shared", "on", "quorum", "steal", "give up", "retry", "tries", "wait", "watchdog", "as", "afresh", partArrives, partReply},
 		needs:    []string{"ttl"}, needHint: "write `acquire ttl 10`; `ttl none` never ends",
 		page: topic{what: "ask the servers for a lease",
 			text:    "A quorum of votes is the grant, and the highest vote is its token. Without `retry` it asks once.",

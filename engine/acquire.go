@@ -108,8 +108,8 @@ func (w *World) attempt(t int32) {
 
 // retryEnd says what keeps a trial from asking again at a tick; TrialOpen if nothing does.
 func (w *World) retryEnd(tr *Retrying, at Tick) TrialEnd {
-	switch {
-	case at > tr.Until:
+	switch tries := w.p.Steps[tr.Step].Tries; {
+	case at > tr.Until, tries > 0 && Tick(w.rec.Trials[tr.Record].Polls) >= tries:
 		return TrialUntil
 	case at > w.Horizon:
 		return TrialHorizon

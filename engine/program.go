@@ -275,6 +275,7 @@ type Step struct {
 	Afresh     bool // acquire: forget first what was seen of others' leases (judge observed)
 	GiveUp     Tick // acquire: its client stops waiting for answers so many ticks after the send; 0: never
 	Retry      Tick // 0: none
+	Tries      Tick // the most attempts of a retry; 0: no limit
 	RetryUntil Tick // Forever: to the horizon
 	RetryPlus  bool // RetryUntil counts from the first send
 	Wait       bool // acquire: stand in the lock's queue, up to RetryUntil

@@ -111,6 +111,9 @@ func (t *times) length(p *engine.Program, s *engine.Step) (length engine.Tick, w
 		}
 		length += product(ttl+t.closed, t.stretch)
 	}
+	if s.RetryUntil == engine.Forever {
+		length += product(s.Retry+delayOf(p, s), s.Tries)
+	}
 	if waiting && s.RetryPlus && s.RetryUntil != engine.Forever {
 		length += s.RetryUntil
 	}

@@ -77,7 +77,7 @@ func compiled(t *testing.T, text string) (*dsl.Script, *engine.Program) {
 func TestEachKindReadsItsOwnValue(t *testing.T) {
 	seen := map[Kind]bool{}
 	for _, text := range []string{
-		"at 1 A acquire ttl 20 quorum 2 give up +9 retry every 3 until 40 watchdog every 4 {\n+5 write \"x\" guard before 30 arrives +6 reply +7\n}\n",
+		"at 1 A acquire ttl 20 quorum 2 give up +9 retry every 3 until 40 tries 7 watchdog every 4 {\n+5 write \"x\" guard before 30 arrives +6 reply +7\n}\n",
 		"servers 1\nwaiting queue\nat 1 A connect ttl 9 keepalive every 2\nat 3 A acquire wait until 20 every 4\n",
 		"every 2 from 3 to 9 A read\nat 1 B pause for 4\nat 1 C pause until 6\nat 1 s1 clock +8\nat 1 s2 clock rate 3/2\n",
 	} {

@@ -27,6 +27,7 @@ const (
 	GiveUp                 // give up +N
 	Retry                  // retry every K
 	RetryUntil             // retry … until T
+	Tries                  // tries N
 	WaitUntil              // wait until T
 	Look                   // wait every K
 	Watchdog               // watchdog every K
@@ -109,6 +110,9 @@ var fields = [NumKinds]Field{
 	RetryUntil: {Words: "retry until", Measure: Instant, Noun: `the tick after "until"`,
 		slot:  func(s *dsl.Step) slot { return timed(&cmp.Or(s.Retry, &noRetry).Until) },
 		value: func(s *engine.Step) *engine.Tick { return &s.RetryUntil }},
+	Tries: {Words: "tries", Measure: Count, Option: "tries", Min: 1, Hint: "the first attempt counts, so `tries 1` asks once",
+		slot:  func(s *dsl.Step) slot { return plain(&s.Tries) },
+		value: func(s *engine.Step) *engine.Tick { return &s.Tries }},
 	WaitUntil: {Words: "wait until", Measure: Instant, Noun: `the tick after "until"`,
 		slot:  func(s *dsl.Step) slot { return timed(&cmp.Or(s.Wait, &noWait).Until) },
 		value: func(s *engine.Step) *engine.Tick { return &s.RetryUntil }},

@@ -20,7 +20,7 @@ type Printer struct {
 // Request returns the step that makes only the request of an event: without retries, and without a watchdog.
 func Request(s *engine.Step, e *engine.Event) engine.Step {
 	r := *s
-	r.Verb, r.Retry, r.Watchdog = e.Verb, 0, 0
+	r.Verb, r.Retry, r.Tries, r.Watchdog = e.Verb, 0, 0, 0
 	if e.Verb != s.Verb {
 		for k := range stepfield.Options(s) {
 			k.Set(&r, 0)
@@ -68,7 +68,9 @@ func (p Printer) Action(s *engine.Step, subject string) string {
 	}
 	text += p.arguments(s)
 	for k := range stepfield.Options(s) {
-		text += p.number(" "+k.String()+" "+word(k.Field().Plus, "+"), k, s)
+		if k != stepfield.Tries { // it follows its retry
+			text += p.number(" "+k.String()+" "+word(k.Field().Plus, "+"), k, s)
+		}
 	}
 	if s.Verb == engine.Acquire {
 		text += p.persistence(s)
@@ -137,6 +139,7 @@ func (p Printer) persistence(s *engine.Step) string {
 	if text != "" && s.RetryUntil != engine.Forever {
 		text += p.number(" until "+word(s.RetryPlus, "+"), stepfield.RetryUntil, s)
 	}
+	text += p.positive(" tries ", stepfield.Tries, s)
 	return text + word(s.Wait, p.positive(" every ", stepfield.Look, s)) + p.positive(" watchdog every ", stepfield.Watchdog, s)
 }
 

@@ -10,7 +10,7 @@ import (
 	"dlock/engine"
 )
 
-const examples = `at 1 A acquire b a ttl 20 on s1 s3..s5 quorum 2 steal afresh give up +9 retry every 3 until +40 watchdog every 4 as "x"
+const examples = `at 1 A acquire b a ttl 20 on s1 s3..s5 quorum 2 steal afresh give up +9 retry every 3 until +40 tries 7 watchdog every 4 as "x"
 at 1 B connect as "s" ttl 9 keepalive every 2
 at 2 B acquire q shared wait until 20 every 4
 at 2 C acquire a ttl none quorum answered
