@@ -391,6 +391,7 @@ const (
 	ClaimIdle                      // idle 6
 	ClaimLaw                       // stale-write 1, stale-write, no stale-write
 	ClaimClean                     // clean
+	ClaimEver                      // B granted
 )
 
 // Quantifier says how many members of an explore block a claim is about.
@@ -413,14 +414,16 @@ type Expect struct {
 	At      Expr   // ClaimValue, ClaimHolds, ClaimBelieves, ClaimOutcome
 	Client  string // "" for nobody, or where no client is named
 	Text    string // ClaimFinal, ClaimValue
-	Outcome string // ClaimOutcome, ClaimNever: an outcome word
+	Outcome string // ClaimOutcome, ClaimNever, ClaimEver: an outcome word
 	Of      string // the resource, with its lock, that it is about; "" for all of them
 	Law     string // ClaimLaw
 	None    bool   // ClaimLaw: "no LAW"
 	N       Expr   // the number claimed; nil in ClaimLaw: at least one
+	Op      string // how the result compares with N: "<", "<=", ">", ">=", or "" for equality
 	Iff     Expr   // nil if there is none
 	Quant   Quantifier
-	In      Expr // InCount: the number of members, unless it is Many
+	In      Expr   // InCount: the number of members, unless it is Many
+	InOp    string // like Op, for the number of members
 	// Many is InCount's number of members as a literal that is too large for an expression; else nil.
 	Many *big.Int
 }

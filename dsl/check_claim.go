@@ -47,12 +47,12 @@ func (c *checker) quantifier(e *Expect, l *expectLine) {
 			c.fault(CodeOutsideExplore, c.f.textSpan(l.In.Pos, "in"), quote(l.Quant.Text)+" and `in` exclude each other", "Both say in how many members the claim holds.", "leave one of them out")
 		}
 	case l.In != nil:
-		e.Quant = InCount
+		e.Quant, e.InOp = InCount, l.In.N.Op
 		c.explores(c.f.textSpan(l.In.Pos, "in"), "in")
 	}
 	if l.In != nil {
 		if e.Many = c.row.manyMembers(); e.Many == nil {
-			e.In = c.number(l.In.N)
+			e.In = c.number(l.In.N.Expr)
 		}
 	}
 }
@@ -64,7 +64,10 @@ const maxMembersBits = 256
 // family can have more of them than a schedule has ticks.
 func (r *row) manyMembers() *big.Int {
 	n := len(r.tokens)
-	if n < 4 || r.tokens[0].Value != "expect" || r.tokens[n-2].Value != "in" || r.tokens[n-1].Type != tokInt || len(r.tokens[n-1].Value) > maxMembersBits {
+	if n < 4 || r.tokens[0].Value != "expect" || r.tokens[n-1].Type != tokInt || len(r.tokens[n-1].Value) > maxMembersBits {
+		return nil
+	}
+	if before := r.tokens[n-2].Value; before != "in" && (!isInequality(before) || r.tokens[n-3].Value != "in") {
 		return nil
 	}
 	if _, small := parseDecimal(r.tokens[n-1].Value); small {
@@ -158,11 +161,13 @@ func (c *checker) subject(e *Expect, s *subject) {
 		if !slices.Contains(OutcomeWords(), e.Outcome) {
 			c.f.faultWith(CodeUnknownClaim, c.f.wordSpan(s.Never), quote(e.Outcome)+" is not an outcome", "Outcomes are "+listedAnd(OutcomeWords())+".", didYouMean(e.Outcome, OutcomeWords(), ""))
 		}
+	case s.Lost != "":
+		c.everClaim(e, s.Name, s.Lost)
 	case s.Blocked != nil:
-		e.Kind, e.Client, e.N = ClaimBlocked, name, c.number(s.Blocked)
+		e.Kind, e.Client, e.Op, e.N = ClaimBlocked, name, s.Blocked.Op, c.number(s.Blocked.Expr)
 		c.claimed(s.Name)
 	case s.Token != nil:
-		e.Kind, e.Client, e.N = ClaimToken, name, c.number(s.Token)
+		e.Kind, e.Client, e.Op, e.N = ClaimToken, name, s.Token.Op, c.number(s.Token.Expr)
 		c.claimed(s.Name)
 	case isMeasure(name) && name != "clean":
 		e.Kind = map[string]ClaimKind{"grants": ClaimGrants, "writes": ClaimWrites, "effects": ClaimEffects, "wasted": ClaimWasted, "idle": ClaimIdle}[name]
@@ -170,36 +175,48 @@ func (c *checker) subject(e *Expect, s *subject) {
 			c.fault(CodeMissingPart, c.f.rowSpan(c.row), "a number is missing after "+quote(name), "", "write `expect "+name+" 2`")
 			return
 		}
-		e.N = c.number(s.N)
+		e.Op, e.N = s.N.Op, c.number(s.N.Expr)
 	case name == "clean":
 		e.Kind = ClaimClean
 		if s.N != nil {
-			c.fault(CodeUnknownClaim, c.exprSpan(s.N), "`clean` takes no number", "It says that no law of safety is broken.", "")
+			c.fault(CodeUnknownClaim, c.exprSpan(s.N.Expr), "`clean` takes no number", "It says that no law of safety is broken.", "")
 		}
 	case isLaw(name):
 		e.Kind, e.Law = ClaimLaw, name
 		if s.N != nil {
-			e.N = c.number(s.N)
+			e.Op, e.N = s.N.Op, c.number(s.N.Expr)
 		}
+	case slices.Contains(OutcomeWords(), s.N.name()):
+		c.everClaim(e, s.Name, s.N.name())
 	default:
 		c.unknownClaim(s, name, at)
 	}
 }
 
+// everClaim reads an outcome claim without a tick.
+func (c *checker) everClaim(e *Expect, who *word, outcome string) {
+	e.Kind, e.Client, e.Outcome = ClaimEver, who.Text, outcome
+	if who.Text == "nobody" {
+		c.fault(CodeUnknownClaim, c.f.wordSpan(who), "an outcome is claimed of one client", "", "write `expect CLIENT never "+outcome+"` for each")
+		return
+	}
+	c.claimed(who)
+}
+
 func (c *checker) unknownClaim(s *subject, name string, at Span) {
 	said := s.N.name()
-	if name == "nobody" || said == "holds" || said == "believes" || slices.Contains(OutcomeWords(), said) {
+	if name == "nobody" || said == "holds" || said == "believes" {
 		what := said
 		if what == "" {
 			what = "holds"
 		}
-		c.fault(CodeUnknownClaim, at, "this claim needs a time", "An outcome is claimed at the tick at which it is heard, and a holder changes over time.", "write `expect at T "+name+" "+what+"`")
+		c.fault(CodeUnknownClaim, at, "this claim needs a time", "Holders and beliefs change over time.", "write `expect at T "+name+" "+what+"`")
 		return
 	}
 	words := append([]string{"final", "at", "no", "grants", "writes", "effects", "wasted", "idle", "clean"}, LawWords()...)
 	full := cmp.Or(c.hanging(s.Name.Pos.Offset), name)
 	if said != "" && c.clients[name] {
-		c.f.faultWith(CodeUnknownClaim, c.exprSpan(s.N), quote(said)+" cannot be claimed of a client", "", didYouMean(said, append([]string{"never", "blocked", "token"}, OutcomeWords()...), "write `never OUTCOME`, `blocked N` or `token N`"))
+		c.f.faultWith(CodeUnknownClaim, c.exprSpan(s.N.Expr), quote(said)+" cannot be claimed of a client", "", didYouMean(said, append([]string{"never", "blocked", "token"}, OutcomeWords()...), "write an outcome, `never OUTCOME`, `blocked N` or `token N`"))
 		return
 	}
 	hint := c.lawHint(s.Name.Pos.Offset, full)

@@ -213,7 +213,7 @@ type (
 	}
 	inPart struct {
 		Pos lexer.Position
-		N   *expr `parser:"'in' @@"`
+		N   *comparand `parser:"'in' @@"`
 	}
 	iffPart struct {
 		Pos  lexer.Position
@@ -233,11 +233,12 @@ type (
 		Of    *name   `parser:"((?! 'of' Ident) @@)? )"` // A holds stock
 	}
 	subject struct {
-		Name    *word `parser:"@@"` // A never granted, A blocked N, A token N, LAW [N]
-		Never   *word `parser:"( 'never' @@ |"`
-		Blocked *expr `parser:"'blocked' @@ |"`
-		Token   *expr `parser:"'token' @@ |"`
-		N       *expr `parser:"(?! 'of' Ident) @@ )?"`
+		Name    *word      `parser:"@@"` // A never granted, A blocked N, A token N, LAW [N]
+		Never   *word      `parser:"( 'never' @@ |"`
+		Lost    string     `parser:"@'lost' |"` // a keyword; the other outcomes parse as N
+		Blocked *comparand `parser:"'blocked' @@ |"`
+		Token   *comparand `parser:"'token' @@ |"`
+		N       *comparand `parser:"(?! 'of' Ident) @@ )?"`
 	}
 
 	name struct { // a word that is none of the language

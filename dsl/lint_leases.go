@@ -65,7 +65,7 @@ func (c *checker) meansLate(sc *scope, roots []*Step) bool {
 		switch e.Kind {
 		case ClaimLaw:
 			return !e.None && e.Quant != NeverIn
-		case ClaimOutcome:
+		case ClaimOutcome, ClaimEver:
 			return e.Outcome == "rejected" || e.Outcome == "skipped" || e.Outcome == "expired" || e.Outcome == "taken" || e.Outcome == "lost"
 		}
 		return false

@@ -145,5 +145,5 @@ func (c *checker) expectsDenial(s *Step) bool {
 
 // deniesGrant tells whether a claim says that its client is denied, or never granted the lock.
 func (e *Expect) deniesGrant() bool {
-	return e.Kind == ClaimOutcome && e.Outcome == "denied" || e.Kind == ClaimNever && e.Outcome == "granted"
+	return (e.Kind == ClaimOutcome || e.Kind == ClaimEver) && e.Outcome == "denied" || e.Kind == ClaimNever && e.Outcome == "granted"
 }

@@ -75,22 +75,25 @@ func (j *judge) says(c *statement, v compile.ClaimValues) bool {
 		return j.believer(c.client, v.At) == (c.client != engine.None)
 	case dsl.ClaimOutcome:
 		return j.first(c.client, c.outcome, v.At) != engine.None
+	case dsl.ClaimEver:
+		return j.first(c.client, c.outcome, anyTick) != engine.None
 	case dsl.ClaimNever:
 		return j.first(c.client, c.outcome, anyTick) == engine.None
 	case dsl.ClaimBlocked:
-		return j.rep.Blocked[c.client] == engine.Tick(v.N)
+		waited := int64(j.rep.Blocked[c.client]) // negative without a grant
+		return waited >= 0 && compares(waited, e.Op, v.N)
 	case dsl.ClaimToken:
-		return j.rec.Tokens[c.client] == v.N
+		return compares(j.rec.Tokens[c.client], e.Op, v.N)
 	case dsl.ClaimGrants:
-		return j.rep.Grants == v.N
+		return compares(j.rep.Grants, e.Op, v.N)
 	case dsl.ClaimWrites:
-		return j.rep.Writes == v.N
+		return compares(j.rep.Writes, e.Op, v.N)
 	case dsl.ClaimEffects:
-		return j.rep.Effects == v.N
+		return compares(j.rep.Effects, e.Op, v.N)
 	case dsl.ClaimWasted:
-		return j.rep.Wasted == v.N
+		return compares(j.rep.Wasted, e.Op, v.N)
 	case dsl.ClaimIdle:
-		return j.rep.Idle == engine.Tick(v.N)
+		return compares(int64(j.rep.Idle), e.Op, v.N)
 	case dsl.ClaimClean:
 		return j.rep.Clean()
 	case dsl.ClaimLaw:
@@ -101,7 +104,7 @@ func (j *judge) says(c *statement, v compile.ClaimValues) bool {
 		case e.N == nil:
 			return n > 0
 		default:
-			return n == v.N
+			return compares(n, e.Op, v.N)
 		}
 	}
 	return false
@@ -221,6 +224,8 @@ func (j *judge) instead(c *statement, v compile.ClaimValues) string {
 		return fmt.Sprintf("at %d %s", v.At, j.who("believes", "believe", func(client int32) bool { return j.believer(client, v.At) }))
 	case dsl.ClaimOutcome:
 		return j.insteadOf(c, v.At)
+	case dsl.ClaimEver:
+		return name + " is never " + outcomePhrase(c.outcome)
 	case dsl.ClaimNever:
 		i := j.first(c.client, c.outcome, anyTick)
 		return fmt.Sprintf("%s is %s at %d", name, outcomePhrase(c.outcome), j.rec.Events[i].At.Tick)

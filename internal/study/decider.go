@@ -62,7 +62,7 @@ func (j *judge) deciderHere(c *statement, v compile.ClaimValues) int32 {
 			return i
 		}
 		return j.first(c.client, c.outcome, anyTick)
-	case dsl.ClaimNever:
+	case dsl.ClaimNever, dsl.ClaimEver:
 		return j.first(c.client, c.outcome, anyTick)
 	case dsl.ClaimBlocked:
 		return j.nth(1, func(e *engine.Event) bool { return e.Client == c.client && granted(e) })
@@ -71,15 +71,15 @@ func (j *judge) deciderHere(c *statement, v compile.ClaimValues) int32 {
 			return e.Client == c.client && e.Token == j.rec.Tokens[c.client] && e.Token > 0
 		})
 	case dsl.ClaimGrants:
-		return j.nth(v.N+1, granted)
+		return j.nth(decidingCount(e.Op, v.N), granted)
 	case dsl.ClaimWrites:
-		return j.nth(v.N+1, written)
+		return j.nth(decidingCount(e.Op, v.N), written)
 	case dsl.ClaimEffects:
-		return j.nth(v.N+1, func(e *engine.Event) bool { return e.Verb == engine.Do && e.Outcome == engine.Performed })
+		return j.nth(decidingCount(e.Op, v.N), func(e *engine.Event) bool { return e.Verb == engine.Do && e.Outcome == engine.Performed })
 	case dsl.ClaimLaw:
 		most := int64(0)
 		if e.N != nil {
-			most = v.N
+			most = decidingCount(e.Op, v.N) - 1
 		}
 		return j.breach(most, func(l audit.Law) bool { return l == c.law })
 	case dsl.ClaimClean:

@@ -42,9 +42,11 @@ func (e *Explore) judge(w *witnesses, bare bool) error {
 		case dsl.Sometimes:
 			out.OK = held.Sign() > 0
 		case dsl.InCount:
-			out.OK, broken = held.Cmp(want) == 0, held.Cmp(want) > 0
+			out.OK = compares(int64(held.Cmp(want)), c.expect.InOp, 0)
+			broken = !out.OK && held.Cmp(want) >= 0 && !isLowerBound(c.expect.InOp)
 		}
-		out.Inconclusive = e.Stopped != "" && !broken && !(c.expect.Quant == dsl.Sometimes && out.OK)
+		proven := out.OK && (c.expect.Quant == dsl.Sometimes || isLowerBound(c.expect.InOp))
+		out.Inconclusive = e.Stopped != "" && !broken && !proven
 		if out.Inconclusive {
 			out.OK = false
 		}
@@ -198,18 +200,21 @@ func (s *sampler) vacuous(c *statement, i int, want *big.Int) (vacuity, error) {
 	absent.expect = &expect
 	switch c.expect.Quant {
 	case dsl.NeverIn:
-		if expect.Kind == dsl.ClaimLaw {
-			expect.None = !expect.None
-		}
+		negate(&expect)
 	case dsl.InCount:
-		if want.Sign() > 0 {
+		switch op := expect.InOp; {
+		case isLowerBound(op):
+			return reason(op == ">=" && want.Sign() == 0, neverNegative), nil
+		case isUpperBound(op) && compares(int64(s.e.Members.Cmp(want)), op, 0):
+			return fewMembers, nil
+		case op == "" && want.Sign() > 0:
 			return meaningful, nil
 		}
-		if expect.Kind == dsl.ClaimLaw {
-			expect.None = !expect.None
-		}
+		negate(&expect)
 	case dsl.Sometimes:
-		return meaningful, nil
+		if expect.Op == "" {
+			return meaningful, nil
+		}
 	}
 	v := meaningful
 	look := func(rec *engine.Record, rep *audit.Report, values compile.ClaimValues) bool {

@@ -31,6 +31,9 @@ const (
 	noWorkGranted
 	noSameEffect
 	oneTruth
+	neverNegative
+	nothingCounted
+	fewMembers
 )
 
 // String words the reason; a meaningful claim has none.
@@ -53,6 +56,9 @@ func (v vacuity) String() string {
 		"no client that was granted the lock ever wrote",
 		"no effect was asked for twice",
 		"the condition is the same in every cell",
+		"the number is never negative",
+		"the schedule has no step that it counts",
+		"the family has too few members to exceed the bound",
 	}[v]
 }
 
@@ -67,6 +73,9 @@ func (j *judge) vacuous(c *statement, v compile.ClaimValues) vacuity {
 	}
 	if c.client != engine.None && !j.acts(c.client) {
 		return noActor
+	}
+	if e.Op != "" {
+		return j.vacuousBound(c, v.N)
 	}
 	switch e.Kind {
 	case dsl.ClaimNever:
