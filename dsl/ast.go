@@ -254,14 +254,14 @@ type Step struct {
 
 	TTL      *TTL          // acquire, renew, connect; nil: an acquire in a session
 	On       []ServerRange // acquire: ask only these
-	Quorum   Expr          // acquire: the votes that it counts to; nil: as the setting says
+	Quorum   Expr          `unit:"count"` // acquire: the votes that it counts to; nil: as the setting says
 	Answered bool          // acquire: "quorum answered", a majority of those that answered
 	Shared   bool          // acquire
 	Steal    bool          // acquire
 	Afresh   bool          // acquire
 	GiveUp   Expr          // acquire: its client waits so many ticks for answers; nil: as long as it takes
 	Retry    *Retry        // acquire
-	Tries    Expr          // acquire with Retry: the most attempts, including the first; nil: no limit
+	Tries    Expr          `unit:"count"` // acquire with Retry: the most attempts, including the first; nil: no limit
 	Wait     *Wait         // acquire
 	Watchdog Expr          // acquire: "watchdog every", connect: "keepalive every"; nil if there is none
 	As       string        // an owner id other than the client's name or that of its last acquire or connect, "" for none
@@ -277,7 +277,7 @@ type Step struct {
 	ClockBy  Expr          // clock +20, clock -5: the signed jump
 	Stop     bool          // clock stop, keepalive stop
 	// ClockRate and ClockPer are the numbers of "clock rate 3/2": ticks of the clock, and of the world. ClockPer is nil for 1.
-	ClockRate, ClockPer Expr
+	ClockRate, ClockPer Expr          `unit:"count"`
 	Lose                string        // restart: "", "empty", "wiped"
 	Frozen              bool          // crash of a server: its clock stands until it is up again
 	From                []ServerRange // cut, heal: which servers; empty with FromRes false: everything
@@ -362,6 +362,7 @@ type Hole struct {
 	What    string // it leaves open: "tick", "server", or the word before it, such as "ttl"
 	Client  string // who acts, if others have the same line of the file
 	In      *Hole  // the MaybeHole of the line that it stands in: it is not chosen if that line is not there
+	Millis  bool   // its values are durations
 }
 
 // Outcome is a block "{ … }" after a step: the steps that run when the step's outcome is one of Words.

@@ -39,6 +39,7 @@ type scope struct {
 	lets     map[string]*Let
 	settings map[string]*Setting
 	maybes   map[string]*Maybe
+	holes    []*Hole // numbers that are left open
 }
 
 func newScope(body *Body, block *Block) *scope {
@@ -113,6 +114,7 @@ func check(f *file) *Script {
 		}
 	}
 	c.names()
+	c.units()
 	c.suspicions()
 	return c.script
 }

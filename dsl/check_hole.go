@@ -4,6 +4,7 @@ package dsl
 func (r *exprReader) hole(t *term) Expr {
 	c, at := r.c, r.c.f.span(t.Any.Pos, t.EndPos)
 	h := c.newHole(NumberHole, at)
+	c.top().scope.holes = append(c.top().scope.holes, h)
 	for _, it := range t.Any.Items {
 		item := AxisItem{Lo: c.bound(it.Lo)}
 		item.Span = item.Lo.Span()

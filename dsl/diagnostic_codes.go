@@ -37,6 +37,7 @@ const (
 	CodeLetCycle     = "D042"
 	CodeNotANumber   = "D043"
 	CodeSettingRef   = "D044"
+	codeUnits        = "D049"
 
 	CodeUnknownVerb     = "D050"
 	CodeWrongActor      = "D051"

@@ -137,6 +137,10 @@ func pages() []page {
 			"A condition may name " + listedAnd(comparedSettings()) + ". A let or a time may not name a setting: make a let for the number, and use it for both.",
 			"let half = servers / 2\nat half A read\n",
 			"let count = 5\nlet half  = count / 2\nservers count\nat half A read\n"},
+		{codeUnits, "a time without a unit, or a count with one",
+			"Once a file has a duration such as `10s`, a tick is 1ms and every time except 0 needs a unit: `ms`, `s`, `m` or `h`. Counts and factors have none: `servers 3`, `2 * lease`.",
+			"at 5 A acquire ttl 10s\n",
+			"at 5s A acquire ttl 10s\n"},
 
 		{CodeUnknownVerb, "an unknown verb",
 			"A verb follows the actor. Clients know " + listedAnd(verbsOf(byClient)) + "; servers " + listedAnd(verbsOf(byServer)) + "; the resource " + listedAnd(verbsOf(byResource)) + ". `cut A from …` and `heal A` have no actor before them.",

@@ -1,11 +1,14 @@
 package compile
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"dlock/dsl"
+	"dlock/internal/source/duration"
 	"dlock/internal/source/thousands"
 )
 
@@ -15,6 +18,7 @@ type Axis struct {
 	Span    dsl.Span // zero when it comes from the command line
 	values  []int64
 	setting bool // false for a let, which shadows a setting of its name
+	millis  bool
 }
 
 // Len is the number of values.
@@ -24,22 +28,29 @@ func (a *Axis) Len() int { return len(a.values) }
 func (a *Axis) Value(i int) Value { return a.Of(a.values[i]) }
 
 // Of gives the value that stands in a cell as people write it.
-func (a *Axis) Of(v int64) Value { return decode(a.Name, v) }
+func (a *Axis) Of(v int64) Value {
+	out := decode(a.Name, v)
+	out.Millis = a.millis && out.Word == ""
+	return out
+}
 
 // AxisSpec is an axis as it is written on the command line: a name and its values, all of them known.
 type AxisSpec struct {
 	Name  string
 	Items []AxisItem
 	Step  int64 // of the ranges; 1 or more
+	// Millis reports that the numbers are durations, as they must be for a time in a file with units.
+	Millis bool
 }
 
 // AxisItem is a word, a number (Lo == Hi) or the inclusive range from Lo to Hi.
 type AxisItem struct {
 	Word   string
 	Lo, Hi int64
+	Step   int64 // if not 0, it replaces the step of the axis
 }
 
-// ParseAxis reads "lease=1..25", "stall=2..29:3", "servers=1,3,5" or "fencing=off,on". The error says what is wrong with
+// ParseAxis reads "lease=1..25", "stall=2s..9s:500ms", "servers=1,3,5" or "fencing=off,on". The error says what is wrong with
 // the text; whether the name exists is found out by Sweep.
 func ParseAxis(text string) (AxisSpec, error) {
 	name, list, ok := strings.Cut(text, "=")
@@ -47,42 +58,76 @@ func ParseAxis(text string) (AxisSpec, error) {
 	if !ok || name == "" || list == "" {
 		return AxisSpec{}, fmt.Errorf("%q is not an axis: write NAME=1..25, NAME=2..29:3 or NAME=on,off", text)
 	}
-	for number := range strings.FieldsFuncSeq(list, func(r rune) bool { return strings.ContainsRune(",:. ", r) }) {
-		if tooLarge(number) {
-			return AxisSpec{}, fmt.Errorf("%s is too large a number for %s", number, name)
-		}
-	}
 	for _, n := range thousands.Find(list) {
 		if n.Verdict == thousands.Certain || strings.HasSuffix(list[:n.Offset], ":") { // a step is never a list
 			return AxisSpec{}, fmt.Errorf("%s: the number %s has a comma, which separates values; write %s", text, n.Text, n.Plain())
 		}
 	}
-	a := AxisSpec{Name: name, Step: 1}
-	if values, step, ok := strings.Cut(list, ":"); ok {
-		n, good := parseInt(strings.TrimSpace(step))
-		if !good || n < 1 {
-			return AxisSpec{}, fmt.Errorf("the step of %s must be a number, 1 or more, not %q", name, step)
+	r := axisReader{spec: AxisSpec{Name: name, Step: 1}}
+	list, step, hasStep := strings.Cut(list, ":")
+	if hasStep {
+		n, _, ok := r.number(step)
+		if !ok || n < 1 {
+			return AxisSpec{}, cmp.Or(r.err, fmt.Errorf("the step of %s must be a number, 1 or more, not %q", name, step))
 		}
-		a.Step, list = n, values
+		r.spec.Step = n
 	}
 	for part := range strings.SplitSeq(list, ",") {
-		part = strings.TrimSpace(part)
-		lo, hi, isRange := strings.Cut(part, "..")
-		from, good := parseInt(strings.TrimSpace(lo))
-		switch {
-		case !isRange && good:
-			a.Items = append(a.Items, AxisItem{Lo: from, Hi: from})
-		case !isRange && part != "":
-			a.Items = append(a.Items, AxisItem{Word: part})
-		default:
-			to, fine := parseInt(strings.TrimSpace(hi))
-			if !good || !fine {
-				return AxisSpec{}, fmt.Errorf("%q is not a value or a range for %s", part, name)
-			}
-			a.Items = append(a.Items, AxisItem{Lo: from, Hi: to})
+		r.item(strings.TrimSpace(part), hasStep)
+	}
+	switch {
+	case r.err != nil:
+		return AxisSpec{}, r.err
+	case r.spec.Millis && r.bare != "":
+		return AxisSpec{}, fmt.Errorf("%s: %s has no unit, but other values have one; write %[2]ss or %[2]sms", text, r.bare)
+	}
+	return r.spec, nil
+}
+
+// axisReader collects the values of an axis from the command line, and keeps the first error.
+type axisReader struct {
+	spec AxisSpec
+	bare string // a number other than 0 without a unit
+	err  error
+}
+
+func (r *axisReader) number(text string) (n, unit int64, ok bool) {
+	text = strings.TrimSpace(text)
+	n, unit, err := parseNumber(text)
+	switch {
+	case r.err != nil:
+	case errors.Is(err, duration.ErrRange):
+		r.err = fmt.Errorf("%s is too large a number for %s", text, r.spec.Name)
+	case errors.Is(err, duration.ErrPrecision):
+		r.err = fmt.Errorf("%s cannot be %s: it is %w", r.spec.Name, text, err)
+	case err != nil && duration.Respell(text) != "":
+		r.err = fmt.Errorf("%s cannot be %q; write %s", r.spec.Name, text, duration.Respell(text))
+	case unit > 0:
+		r.spec.Millis = true
+	case n != 0:
+		r.bare = text
+	}
+	return n, unit, err == nil
+}
+
+func (r *axisReader) item(text string, hasStep bool) {
+	lo, hi, isRange := strings.Cut(text, "..")
+	from, unit, good := r.number(lo)
+	it := AxisItem{Lo: from, Hi: from}
+	switch {
+	case !isRange && good:
+	case !isRange && text != "":
+		it.Word = text
+	default:
+		to, toUnit, fine := r.number(hi)
+		if !good || !fine {
+			r.err = cmp.Or(r.err, fmt.Errorf("%q is not a value or a range for %s", text, r.spec.Name))
+		}
+		if it.Hi = to; !hasStep {
+			it.Step = duration.Finer(unit, toUnit)
 		}
 	}
-	return a, nil
+	r.spec.Items = append(r.spec.Items, it)
 }
 
 // problem is what is wrong with an axis; the zero value is nothing.
@@ -115,12 +160,12 @@ func (r axisRoom) fits(have int, n uint64) problem {
 func (r axisRoom) after(n int) axisRoom { return axisRoom{r.cells / int64(max(n, 1)), r.full} }
 
 // expand appends the values of a range, or says why it cannot.
-func (r axisRoom) expand(values []int64, lo, hi, step int64) ([]int64, problem) {
+func (r axisRoom) expand(values []int64, lo, hi, step int64, millis bool) ([]int64, problem) {
 	if step < 1 {
-		return values, badAxis("the step is %d, but must be 1 or more", step)
+		return values, badAxis("the step is %s, but must be %s or more", duration.Format(step, millis), duration.Format(1, millis))
 	}
 	if lo > hi {
-		return values, badAxis("the range %d..%d is empty", lo, hi)
+		return values, badAxis("the range %s..%s is empty", duration.Format(lo, millis), duration.Format(hi, millis))
 	}
 	// lo and hi may lie further apart than an int64 can say; an unsigned difference cannot overflow.
 	n := (uint64(hi)-uint64(lo))/uint64(step) + 1
@@ -137,11 +182,11 @@ func (r axisRoom) expand(values []int64, lo, hi, step int64) ([]int64, problem) 
 }
 
 // specAxes turns axes of the command line into values.
-func specAxes(specs []AxisSpec, lets []string, faults *faultList) []Axis {
+func specAxes(specs []AxisSpec, s *dsl.Script, faults *faultList) []Axis {
 	axes := make([]Axis, 0, len(specs))
 	room := axisRoom{MaxCells, new(bool)}
 	for _, spec := range specs {
-		a, p := specAxis(spec, lets, room)
+		a, p := specAxis(spec, s, room)
 		room = room.after(a.Len())
 		if p.code == "" && slices.ContainsFunc(axes, func(b Axis) bool { return b.Name == a.Name }) {
 			p = badAxis("%s is swept twice", a.Name)
@@ -155,8 +200,9 @@ func specAxes(specs []AxisSpec, lets []string, faults *faultList) []Axis {
 	return axes
 }
 
-func specAxis(spec AxisSpec, lets []string, room axisRoom) (a Axis, p problem) {
-	a.Name = spec.Name
+func specAxis(spec AxisSpec, s *dsl.Script, room axisRoom) (a Axis, p problem) {
+	lets := letNames(s)
+	a.Name, a.millis = spec.Name, s.IsTime(spec.Name)
 	setting := settingIndex(spec.Name)
 	if slices.Contains(lets, spec.Name) {
 		setting = -1
@@ -191,7 +237,11 @@ func specAxis(spec AxisSpec, lets []string, room axisRoom) (a Axis, p problem) {
 			p.hint = a.takes()
 			return a, p
 		default:
-			if a.values, p = room.expand(a.values, item.Lo, item.Hi, spec.Step); p.code != "" {
+			n := cmp.Or(item.Lo, item.Hi)
+			if reason, hint := duration.Mismatch(n, spec.Millis, a.millis, s.Millis); reason != "" {
+				return a, problem{dsl.CodeAxis, a.Name + " cannot be " + duration.Format(n, spec.Millis) + ": " + reason, hint}
+			}
+			if a.values, p = room.expand(a.values, item.Lo, item.Hi, cmp.Or(item.Step, spec.Step), a.millis); p.code != "" {
 				return a, p
 			}
 		}
@@ -210,10 +260,10 @@ func (a *Axis) takes() string {
 }
 
 // blockAxes computes the axes of a sweep block. Their bounds may use the file's names, but none that the sweep varies.
-func blockAxes(b *dsl.Block, bodies []*dsl.Body, over []setValue, room axisRoom, faults *faultList) []Axis {
+func blockAxes(s *dsl.Script, b *dsl.Block, bodies []*dsl.Body, over []setValue, room axisRoom, faults *faultList) []Axis {
 	axes := make([]Axis, 0, len(b.Axes))
 	for _, a := range b.Axes {
-		axes = append(axes, Axis{Name: a.Name, Span: a.Span, setting: a.Setting})
+		axes = append(axes, Axis{Name: a.Name, Span: a.Span, setting: a.Setting, millis: s.IsTime(a.Name)})
 	}
 	// A scope in which the swept names vary tells which names a bound may use, and their values.
 	sc := newScope(bodies, axes, over)
@@ -228,7 +278,7 @@ func blockAxes(b *dsl.Block, bodies []*dsl.Body, over []setValue, room axisRoom,
 			continue
 		}
 		ev.faults = faults
-		ax.values = axisValues(a, ev, room, faults)
+		ax.values = axisValues(a, ax.millis, ev, room, faults)
 		room = room.after(ax.Len())
 	}
 	return axes
@@ -240,14 +290,14 @@ func (u *Unit) chooseCell(b *dsl.Block, bodies []*dsl.Body) bool {
 		return false
 	}
 	full := false
-	own := blockAxes(b, bodies, nil, axisRoom{MaxCells, &full}, &faultList{quiet: true})
+	own := blockAxes(u.Script, b, bodies, nil, axisRoom{MaxCells, &full}, &faultList{quiet: true})
 	return !slices.ContainsFunc(u.over, func(o setValue) bool {
 		i := slices.IndexFunc(own, func(a Axis) bool { return a.Name == o.name })
 		return i < 0 || !slices.Contains(own[i].values, o.value)
 	})
 }
 
-func axisValues(a *dsl.Axis, ev *evaluator, room axisRoom, faults *faultList) []int64 {
+func axisValues(a *dsl.Axis, millis bool, ev *evaluator, room axisRoom, faults *faultList) []int64 {
 	var values []int64
 	bad := false
 	number := func(e dsl.Expr, otherwise int64) int64 {
@@ -284,8 +334,11 @@ func axisValues(a *dsl.Axis, ev *evaluator, room axisRoom, faults *faultList) []
 		if bad {
 			continue
 		}
+		if a.Step == nil {
+			step = max(item.Unit, 1)
+		}
 		var p problem
-		if values, p = room.expand(values, lo, hi, step); p.code != "" {
+		if values, p = room.expand(values, lo, hi, step, millis); p.code != "" {
 			faults.add(p.code, item.Span, p.summary, "", p.hint)
 			bad = true
 		}

@@ -9,6 +9,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
+	"dlock/internal/source/duration"
 	"dlock/internal/source/stepfield"
 )
 
@@ -153,7 +154,7 @@ func (b *Binder) Settings() []Value {
 			out = append(out, Value{Name: name, Word: b.sc.initial, Str: true})
 			continue
 		}
-		out = append(out, decode(name, b.slots[i]))
+		out = append(out, decode(name, b.slots[i]).InUnits(b.prog.Millis))
 	}
 	return out
 }
@@ -166,7 +167,7 @@ func (b *Binder) Lets() []Value {
 		if !b.good[i] {
 			continue
 		}
-		out = append(out, Value{Name: b.sc.nodes[i].name, N: b.slots[i]})
+		out = append(out, Value{Name: b.sc.nodes[i].name, N: b.slots[i], Millis: b.sc.script.IsTime(b.sc.nodes[i].name)})
 	}
 	return out
 }
@@ -237,17 +238,23 @@ func (b *Binder) outOfRange(f *field, n int64) {
 	row := f.kind.Field()
 	code, name, hint := dsl.CodeStepNumber, cmp.Or(row.Noun, Quote(row.Words)), row.Hint
 	if f.kind == stepfield.Rate && n < 0 {
-		hint = fmt.Sprintf("no clock runs backwards; `clock %d` sets it back", n)
+		hint = fmt.Sprintf("no clock runs backwards; `clock %s` sets it back", b.time(engine.Tick(n)))
 	}
 	lo, hi := bounds(f.kind)
 	if lo == 1 && hi == MaxTick {
 		code = dsl.CodeEmptyEvery
 	}
+	millis := b.prog.Millis && f.kind.IsTime()
+	if millis {
+		name = strings.Replace(name, "tick", "time", 1)
+		hint = strings.NewReplacer("write 1 to do it at every tick", "write a period such as 100ms", "one tick", "1ms", "tick 0", "0s", "ticks", "times").Replace(hint)
+	}
+	got := duration.Format(n, millis)
 	if n > int64(hi) {
-		b.faults.add(code, f.at, fmt.Sprintf("%s is %d, but may be at most %d", name, n, hi), "", b.bound("", f, "<=", hi))
+		b.faults.add(code, f.at, fmt.Sprintf("%s is %s, but may be at most %s", name, got, duration.Format(hi, millis)), "", b.bound("", f, "<=", hi))
 		return
 	}
-	b.faults.add(code, f.at, fmt.Sprintf("%s is %d, but must be %d or more", name, n, lo), "", b.bound(hint, f, ">=", lo))
+	b.faults.add(code, f.at, fmt.Sprintf("%s is %s, but must be %s or more", name, got, duration.Format(lo, millis)), "", b.bound(hint, f, ">=", lo))
 }
 
 // bound is the hint for a number of a step that violates a bound. If the number is the same in all members, no "where"
@@ -256,7 +263,7 @@ func (b *Binder) bound(otherwise string, f *field, o string, n engine.Tick) stri
 	if !b.varies(f.code) {
 		return otherwise
 	}
-	return b.exclude(otherwise, []int32{f.step}, compare(f.expr, o, num(int64(n))))
+	return b.exclude(otherwise, []int32{f.step}, compare(f.expr, o, quantity(int64(n), b.prog.Millis && f.kind.IsTime())))
 }
 
 func (b *Binder) fillClaims() {
@@ -264,13 +271,13 @@ func (b *Binder) fillClaims() {
 		c, v := &b.plan.claims[i], &b.claims[i]
 		e := b.plan.Claims[i]
 		if !c.at.missing() {
-			v.At = engine.Tick(b.claimed(c.at, e.At, int64(MaxTick)))
+			v.At = engine.Tick(b.claimed(c.at, e.At, int64(MaxTick), b.prog.Millis))
 		}
 		if !c.n.missing() {
-			v.N = b.claimed(c.n, e.N, 1<<62)
+			v.N = b.claimed(c.n, e.N, 1<<62, b.prog.Millis && (e.Kind == dsl.ClaimBlocked || e.Kind == dsl.ClaimIdle))
 		}
 		if !c.in.missing() {
-			v.In = b.claimed(c.in, e.In, math.MaxInt64)
+			v.In = b.claimed(c.in, e.In, math.MaxInt64, false)
 		}
 		if !c.iff.missing() {
 			n, _ := b.eval(c.iff)
@@ -287,14 +294,14 @@ func (b *Binder) fillAsks() {
 	}
 }
 
-func (b *Binder) claimed(c code, e dsl.Expr, hi int64) int64 {
+func (b *Binder) claimed(c code, e dsl.Expr, hi int64, millis bool) int64 {
 	n, ok := b.eval(c)
 	if ok && (n < 0 || n > hi) {
 		legal := compare(e, ">=", num(0))
 		if n > hi {
-			legal = compare(e, "<=", num(hi))
+			legal = compare(e, "<=", quantity(hi, millis))
 		}
-		b.faults.add(dsl.CodeStepNumber, e.Span(), fmt.Sprintf("the claim's number is %d, but must be from 0 to %d", n, hi), "", b.exclude("", nil, legal))
+		b.faults.add(dsl.CodeStepNumber, e.Span(), fmt.Sprintf("the claim's number is %s, but must be from 0 to %s", duration.Format(n, millis), duration.Format(hi, millis)), "", b.exclude("", nil, legal))
 	}
 	return n
 }

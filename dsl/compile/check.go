@@ -161,7 +161,7 @@ func (b *Binder) checkSchedule() engine.Tick {
 		final := s.At + b.reach(s.Hole)
 		if s.Repeat == engine.Every {
 			if s.Last < s.At {
-				b.faults.add(dsl.CodeEmptyEvery, c.src.When.To.Span(), fmt.Sprintf("from %d to %d is empty", s.At, s.Last), "The line would never be done.",
+				b.faults.add(dsl.CodeEmptyEvery, c.src.When.To.Span(), fmt.Sprintf("from %s to %s is empty", b.time(s.At), b.time(s.Last)), "The line would never be done.",
 					b.exclude("", []int32{c.step}, compare(c.src.When.To, ">=", c.src.When.From)))
 				b.bad[c.step] = true
 				continue
@@ -200,7 +200,7 @@ func (b *Binder) addPause(c *stepCheck, s *engine.Step, final engine.Tick) {
 		w.end = s.At + s.PauseUntil
 	case s.PauseUntil < final:
 		b.pickLast(s)
-		b.faults.add(dsl.CodePauseEnd, c.src.Until.Span, fmt.Sprintf("the pause starts at %d and would end before that, at %d", final, s.PauseUntil), "",
+		b.faults.add(dsl.CodePauseEnd, c.src.Until.Span, fmt.Sprintf("the pause starts at %s and would end before that, at %s", b.time(final), b.time(s.PauseUntil)), "",
 			b.exclude("", []int32{c.step}, compare(c.src.Until.Expr, ">=", lastTick(c.src))))
 		b.pickLate(s.Hole, -1)
 		return
@@ -360,14 +360,14 @@ func (b *Binder) checkOnePaused(c *stepCheck, s *engine.Step) bool {
 
 func (b *Binder) paused(c *stepCheck, s *engine.Step, pause *stepCheck, start, end engine.Tick) {
 	client := b.prog.Clients[s.Client]
-	detail := fmt.Sprintf("The pause of line %d lasts from %d until just before %d, and %s executes nothing in it.", pause.src.Span.Start.Line, start, end, client)
-	hint := fmt.Sprintf("move the step to tick %d or later, or into a block, whose steps wait for the end of the pause", end)
+	detail := fmt.Sprintf("The pause of line %d lasts from %s until just before %s, and %s executes nothing in it.", pause.src.Span.Start.Line, b.time(start), b.time(end), client)
+	hint := fmt.Sprintf("move the step to %s or later, or into a block, whose steps wait for the end of the pause", b.instant(end))
 	if b.pausedUntil(s.Client, b.prog.Steps[pause.step].Line, start, end+1) == end {
-		detail = fmt.Sprintf("The pause of line %d starts at %d, and %s executes nothing in it.", pause.src.Span.Start.Line, start, client)
+		detail = fmt.Sprintf("The pause of line %d starts at %s, and %s executes nothing in it.", pause.src.Span.Start.Line, b.time(start), client)
 		hint = fmt.Sprintf("move the step before the pause, or to a tick at which %s is up again", client)
 	}
-	b.faults.add(dsl.CodeInsidePause, c.src.Span, fmt.Sprintf("%s is paused at tick %d", client, s.At), detail,
-		b.exclude(hint, []int32{c.step, pause.step}, beside(c.src, pause.src)...))
+	b.faults.add(dsl.CodeInsidePause, c.src.Span, fmt.Sprintf("%s is paused at %s", client, b.instant(s.At)), detail,
+		b.exclude(hint, []int32{c.step, pause.step}, beside(c.src, pause.src, b.prog.Millis)...))
 }
 
 // checkMessages looks for requests that land before they are sent and answers that are heard before the request landed.
@@ -381,7 +381,7 @@ func (b *Binder) checkMessages(c *stepCheck, s *engine.Step, final engine.Tick) 
 				what = "the answer would be heard"
 			}
 			b.pickLast(s)
-			b.faults.add(dsl.CodeMessageOrder, c.src.Messages[k].Span, fmt.Sprintf("%s at %d, before it is sent at %d", what, m.At, final), "",
+			b.faults.add(dsl.CodeMessageOrder, c.src.Messages[k].Span, fmt.Sprintf("%s at %s, before it is sent at %s", what, b.time(m.At), b.time(final)), "",
 				b.exclude("", []int32{c.step}, compare(c.src.Messages[k].When.Expr, ">=", lastTick(c.src))))
 			b.pickLate(s.Hole, -1)
 			return
@@ -414,7 +414,7 @@ func (b *Binder) checkMessages(c *stepCheck, s *engine.Step, final engine.Tick) 
 				b.pickLast(s)
 			}
 			b.faults.add(dsl.CodeMessageOrder, c.src.Messages[p.reply].Span, "the answer would be heard before the request lands",
-				fmt.Sprintf("It is heard at %s and lands at %s.", offset(heard, land.Plus && reply.Plus), offset(lands, land.Plus && reply.Plus)), b.heardFirst(c, p, land.Plus, reply.Plus))
+				fmt.Sprintf("It is heard at %s and lands at %s.", b.offset(heard, land.Plus && reply.Plus), b.offset(lands, land.Plus && reply.Plus)), b.heardFirst(c, p, land.Plus, reply.Plus))
 			b.pickLate(s.Hole, -1)
 			return
 		}
@@ -428,9 +428,9 @@ func (b *Binder) pickLast(s *engine.Step) {
 	}
 }
 
-func offset(t engine.Tick, plus bool) string {
+func (b *Binder) offset(t engine.Tick, plus bool) string {
 	if plus {
-		return fmt.Sprintf("+%d", t)
+		return "+" + b.time(t)
 	}
-	return fmt.Sprintf("%d", t)
+	return b.time(t)
 }

@@ -66,7 +66,7 @@ func Explore(s *dsl.Script, over []Override, split ...string) (*Unit, dsl.Diagno
 func (u *Unit) Sweep(run string, specs []AxisSpec) (*Plan, dsl.Diagnostics) {
 	f := &faultList{script: u.Script}
 	alone := Unit{Script: u.Script, over: u.over, room: fullRoom(), lines: u.lines}
-	axes := specAxes(specs, letNames(u.Script), f)
+	axes := specAxes(specs, u.Script, f)
 	block, ok := u.runBlock(run)
 	if !ok {
 		f.add(dsl.CodeAxis, dsl.Span{}, fmt.Sprintf("the file has no run %q", run), "", "")
@@ -164,7 +164,7 @@ func (u *Unit) newPlan(b *dsl.Block, kind dsl.BlockKind, axes []Axis, f *faultLi
 	defer func() { f.where = nil }()
 	outside := axes != nil // the axes are not the file's, and then its claims are not about the plan
 	if kind == dsl.SweepBlock {
-		axes = blockAxes(b, bodies, u.over, axisRoom{u.room.cells, &u.room.full}, f)
+		axes = blockAxes(u.Script, b, bodies, u.over, axisRoom{u.room.cells, &u.room.full}, f)
 		p.Chosen = u.chooseCell(b, bodies)
 		p.Overridden = p.Overridden && !p.Chosen
 	}
@@ -192,6 +192,7 @@ func (u *Unit) newPlan(b *dsl.Block, kind dsl.BlockKind, axes []Axis, f *faultLi
 			openHole(h, len(u.Script.Blocks) > 0, f)
 		}
 	}
+	p.sc.script = u.Script
 	p.sc.sort()
 	ev := newEvaluator(p.sc, f)
 	ev.compileNodes()

@@ -26,7 +26,7 @@ func (b *Binder) checkEnds() {
 		if !c.root || until.Expr == nil || until.Plus || s.RetryUntil >= s.At || b.bad[c.step] || b.sc.exprVaries(first) || b.sc.exprVaries(until.Expr) {
 			continue
 		}
-		b.faults.warn(dsl.CodeNoEffect, until.Span, fmt.Sprintf("`%s` has no effect: it ends at %d, before the acquire at %d", word, s.RetryUntil, s.At),
-			"The client asks once.", fmt.Sprintf("write `until +%d` to count from the acquire, or a tick after %d", s.RetryUntil, s.At))
+		b.faults.warn(dsl.CodeNoEffect, until.Span, fmt.Sprintf("`%s` has no effect: it ends at %s, before the acquire at %s", word, b.time(s.RetryUntil), b.time(s.At)),
+			"The client asks once.", fmt.Sprintf("write `until +%s` to count from the acquire, or a tick after %s", b.time(s.RetryUntil), b.time(s.At)))
 	}
 }

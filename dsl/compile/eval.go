@@ -118,12 +118,12 @@ func (ev *evaluator) name(i int32, cell []int64) {
 		ok = false // it follows from the schedule
 	}
 	if ok && i < numSettings && !isWord(v) {
-		if summary := checkSetting(i, v); summary != "" {
+		if summary := checkSetting(i, v, ev.sc.script.Millis); summary != "" {
 			code := dsl.CodeSettingRange
 			if i == setQuorum {
 				code = dsl.CodeQuorumRange
 			}
-			ev.faults.add(code, n.span, summary, "", cmp.Or(ev.hint(settingBound(n, i, v)), settingHint(i, v)))
+			ev.faults.add(code, n.span, summary, "", cmp.Or(ev.hint(settingBound(n, i, v, ev.sc.script.Millis)), settingHint(i, v, ev.sc.script.Millis)))
 			ev.outside = append(ev.outside, i)
 			ok = false
 		}

@@ -3,11 +3,11 @@ package compile
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"dlock/dsl"
 	"dlock/engine"
+	"dlock/internal/source/duration"
 )
 
 // maxOffer is the length of the longest condition that a hint offers.
@@ -68,7 +68,7 @@ func exprText(e dsl.Expr, floor int) string {
 	own, text := 4, ""
 	switch e := e.(type) {
 	case *dsl.Num:
-		text = strconv.FormatInt(e.Value, 10)
+		text = duration.Format(e.Value, e.Unit > 0)
 	case *dsl.Ref:
 		text = e.Name
 	case *dsl.Unary:
@@ -107,11 +107,11 @@ func apply(x dsl.Expr, o string, y dsl.Expr) dsl.Expr {
 	switch {
 	case left && right:
 		if v, fault := binary(binaryOp(o), m.Value, n.Value); fault == mathFine && v >= 0 && binaryOp(o) < opEq {
-			return num(v)
+			return quantity(v, m.Unit+n.Unit > 0 && (o != "/" || n.Unit == 0))
 		}
-	case right && (n.Value == 0 && (o == "+" || o == "-") || n.Value == 1 && (o == "*" || o == "/")):
+	case right && (n.Value == 0 && (o == "+" || o == "-") || n.Value == 1 && n.Unit == 0 && (o == "*" || o == "/")):
 		return x
-	case left && (m.Value == 0 && o == "+" || m.Value == 1 && o == "*"):
+	case left && (m.Value == 0 && o == "+" || m.Value == 1 && m.Unit == 0 && o == "*"):
 		return y
 	}
 	return &dsl.Binary{Op: o, X: x, Y: y}
@@ -141,7 +141,7 @@ func lastTick(s *dsl.Step) dsl.Expr {
 }
 
 // beside lists the comparisons of which one holds if a step is not in a pause.
-func beside(step, pause *dsl.Step) []dsl.Expr {
+func beside(step, pause *dsl.Step, millis bool) []dsl.Expr {
 	at, start := step.When.At, firstTick(pause)
 	length := pause.PauseFor
 	if pause.Until.Plus {
@@ -160,7 +160,7 @@ func beside(step, pause *dsl.Step) []dsl.Expr {
 	}
 	// A pause that comes due while the one before lasts is dropped, so they come in a multiple of the distance.
 	k := pause.When.K
-	apart := apply(apply(apply(apply(length, "+", k), "-", num(1)), "/", k), "*", k)
+	apart := apply(apply(apply(apply(length, "+", k), "-", quantity(1, millis)), "/", k), "*", k)
 	latest := smallest(apply(start, "+", apply(apply(apply(at, "-", start), "/", apart), "*", apart)), lastTick(pause))
 	out := []dsl.Expr{compare(length, "==", num(0)), compare(at, "<", start), compare(at, ">=", apply(latest, "+", length))}
 	if first {
@@ -212,7 +212,7 @@ func (b *Binder) tooMany(upTo int) string {
 }
 
 // settingBound is the comparison that a setting's number violates.
-func settingBound(n *node, i int32, v int64) dsl.Expr {
+func settingBound(n *node, i int32, v int64, millis bool) dsl.Expr {
 	e := n.expr
 	switch {
 	case i != setHorizon && dsl.RuleOfSetting(n.name).Compared:
@@ -224,7 +224,7 @@ func settingBound(n *node, i int32, v int64) dsl.Expr {
 	if v < lo {
 		return compare(e, ">=", num(lo))
 	}
-	return compare(e, "<=", num(hi))
+	return compare(e, "<=", quantity(hi, millis && isTimeSetting(n.name)))
 }
 
 // here is the step whose numbers are being computed, if any.

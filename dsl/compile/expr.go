@@ -3,9 +3,9 @@ package compile
 import (
 	"fmt"
 	"math"
-	"strconv"
 
 	"dlock/dsl"
+	"dlock/internal/source/duration"
 )
 
 // op is one instruction of the stack machine that expressions are compiled to. The tree is walked once a plan; a cell of
@@ -329,6 +329,8 @@ type Value struct {
 	N    int64
 	Word string // a word of the language, or the text of a setting that is one; then N is meaningless
 	Str  bool   // Word is a text
+	// Millis reports that N is a time in a file with units.
+	Millis bool `json:",omitempty"`
 }
 
 // Text gives the value as the language writes it.
@@ -339,7 +341,7 @@ func (v Value) Text() string {
 	case v.Word != "":
 		return v.Word
 	default:
-		return strconv.FormatInt(v.N, 10)
+		return duration.Format(v.N, v.Millis)
 	}
 }
 

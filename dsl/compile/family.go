@@ -10,6 +10,7 @@ import (
 	"dlock/dsl"
 	"dlock/engine"
 	"dlock/internal/sim/horizon"
+	"dlock/internal/source/duration"
 )
 
 // Family is what an explore block ranges over. Its members are the combinations of its holes' values that "where" lets
@@ -44,6 +45,8 @@ type FamilyHole struct {
 	// Late tells that the search decides it, as a hole of the program that BindSlice gives: the k-th late one is
 	// Program.Holes[k].
 	Late bool
+	// Millis reports that the values are times in a file with units.
+	Millis bool `json:",omitempty"`
 }
 
 // Text gives a value as the language writes it: a number, a server, or 0 or 1 for a line that may be there.
@@ -51,7 +54,7 @@ func (h *FamilyHole) Text(value int64) string {
 	if h.Kind == dsl.ServerHole {
 		return "s" + strconv.FormatInt(value, 10)
 	}
-	return strconv.FormatInt(value, 10)
+	return duration.Format(value, h.Millis)
 }
 
 // maybeLine is a line that may be there, with its blocks.

@@ -22,7 +22,7 @@ func newFamily(holes []*dsl.Hole, ev *evaluator, r *room, faults *faultList) *Fa
 	for i, h := range holes {
 		index[h] = i
 		ev.sc.nodes[ev.sc.holes[h]].axis = i
-		out := FamilyHole{Name: h.Name, Line: h.Line, Kind: h.Kind, Span: h.Span, In: -1}
+		out := FamilyHole{Name: h.Name, Line: h.Line, Kind: h.Kind, Span: h.Span, In: -1, Millis: h.Millis}
 		if in, ok := index[h.In]; ok && h.In != nil {
 			out.In = in
 		}
@@ -85,7 +85,7 @@ func holeValues(h *dsl.Hole, ev *evaluator, room axisRoom, faults *faultList) (v
 	sorted := slices.Sorted(slices.Values(values))
 	for i := 1; i < len(sorted); i++ {
 		if sorted[i] == sorted[i-1] {
-			one := FamilyHole{Kind: h.Kind}
+			one := FamilyHole{Kind: h.Kind, Millis: h.Millis}
 			faults.add(dsl.CodeHoleValues, h.Span, one.Text(sorted[i])+" stands twice among the values of this hole", "Its members would be counted twice.", "name each value once")
 			return nil, false
 		}
@@ -119,8 +119,11 @@ func numberValues(h *dsl.Hole, ev *evaluator, room axisRoom, faults *faultList) 
 		if !ok {
 			return nil, false
 		}
+		if h.Step == nil {
+			step = max(it.Unit, 1)
+		}
 		var p problem
-		if values, p = room.expand(values, lo, hi, step); p.code != "" {
+		if values, p = room.expand(values, lo, hi, step, h.Millis); p.code != "" {
 			if p.code == dsl.CodeAxis {
 				p.code = dsl.CodeHoleValues
 			}

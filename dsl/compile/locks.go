@@ -89,8 +89,8 @@ func (b *Binder) checkOwn() {
 		}
 		n, ok := b.eval(own.code)
 		if ok {
-			if problem := checkSetting(own.setting, n); problem != "" {
-				b.faults.add(dsl.CodeSettingValue, own.at, fmt.Sprintf("%s, at the lock %q", problem, b.prog.Locks[own.lock].Name), "", settingHint(own.setting, n))
+			if problem := checkSetting(own.setting, n, b.prog.Millis); problem != "" {
+				b.faults.add(dsl.CodeSettingValue, own.at, fmt.Sprintf("%s, at the lock %q", problem, b.prog.Locks[own.lock].Name), "", settingHint(own.setting, n, b.prog.Millis))
 			}
 		}
 	}

@@ -98,7 +98,7 @@ func (p *Plan) Cell(i int64, into []int64) {
 func (p *Plan) At(cell []int64) []Value {
 	out := make([]Value, len(p.Axes))
 	for a := range p.Axes {
-		out[a] = decode(p.Axes[a].Name, cell[a])
+		out[a] = p.Axes[a].Of(cell[a])
 	}
 	return out
 }

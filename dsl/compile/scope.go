@@ -1,6 +1,7 @@
 package compile
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -42,6 +43,7 @@ type scope struct {
 	fixed   []int32 // the nodes that are the same in every cell, each after those that it needs
 	moving  []int32 // the others, in such an order too
 	initial string
+	script  *dsl.Script // tells which names are times; an empty one in a scope that prints nothing
 }
 
 // defaultValue gives the value of a setting that no line sets; quorum and horizon follow from the rest.
@@ -54,7 +56,7 @@ func defaultValue(name string) int64 {
 
 // newScope merges the bodies, later ones winning, then the axes, then what the command line overrides.
 func newScope(bodies []*dsl.Body, axes []Axis, over []setValue) *scope {
-	s := &scope{lets: map[string]int32{}, maybes: map[string]int32{}, holes: map[*dsl.Hole]int32{}}
+	s := &scope{script: &dsl.Script{}, lets: map[string]int32{}, maybes: map[string]int32{}, holes: map[*dsl.Hole]int32{}}
 	for _, name := range dsl.SettingNames() {
 		s.nodes = append(s.nodes, node{name: name, value: defaultValue(name)})
 	}
@@ -246,7 +248,7 @@ func overrides(s *dsl.Script, over []Override, faults *faultList) []setValue {
 	names, maybes := letNames(s), maybeNames(s)
 	var out []setValue
 	for _, o := range over {
-		v, problem, hint := parseOverride(o, names, maybes)
+		v, problem, hint := parseOverride(s, o, names, maybes)
 		if problem != "" {
 			faults.add(dsl.CodeOverride, dsl.Span{}, problem, "", hint)
 			continue
@@ -257,7 +259,7 @@ func overrides(s *dsl.Script, over []Override, faults *faultList) []setValue {
 	return out
 }
 
-func parseOverride(o Override, lets, maybes []string) (v setValue, problem, hint string) {
+func parseOverride(s *dsl.Script, o Override, lets, maybes []string) (v setValue, problem, hint string) {
 	v.name = o.Name
 	if found := thousands.Find(o.Value); len(found) == 1 && found[0].Text == strings.TrimPrefix(o.Value, "-") && o.Name != "initial" {
 		return v, fmt.Sprintf("%s cannot be %s: it takes one value, and a number has no comma", o.Name, o.Value), "write `" + o.Name + "=" + strings.ReplaceAll(o.Value, ",", "") + "`"
@@ -270,15 +272,15 @@ func parseOverride(o Override, lets, maybes []string) (v setValue, problem, hint
 		return v, "", ""
 	}
 	if slices.Contains(lets, o.Name) {
-		n, ok := parseInt(o.Value)
-		if tooLarge(o.Value) {
-			return v, fmt.Sprintf("%s cannot be %s: the number is too large", o.Name, o.Value), ""
-		}
-		if !ok {
+		n, p, ok := overrideNumber(s, o)
+		switch {
+		case !ok && s.IsTime(o.Name):
+			return v, fmt.Sprintf("%s needs a duration such as 500ms or 1.5s, got %q", o.Name, o.Value), ""
+		case !ok:
 			return v, fmt.Sprintf("%s needs a whole number, got %q", o.Name, o.Value), ""
 		}
 		v.value = n
-		return v, "", ""
+		return v, p.summary, p.hint
 	}
 	i := settingIndex(o.Name)
 	if i < 0 {
@@ -294,15 +296,12 @@ func parseOverride(o Override, lets, maybes []string) (v setValue, problem, hint
 		return v, "", ""
 	}
 	words := dsl.SettingWords(o.Name)
-	n, ok := parseInt(o.Value)
-	if slices.Contains(words, "number") && tooLarge(o.Value) {
-		return v, fmt.Sprintf("%s cannot be %s: the number is too large", o.Name, o.Value), ""
-	}
+	n, p, ok := overrideNumber(s, o)
 	if !ok || !slices.Contains(words, "number") {
 		return v, fmt.Sprintf("%s cannot be %q", o.Name, o.Value), o.Name + " takes " + orList(words)
 	}
 	v.value = n
-	return v, checkSetting(i, n), ""
+	return v, cmp.Or(p.summary, checkSetting(i, n, s.Millis)), p.hint
 }
 
 // letNames lists every let of the file once, in file order.
@@ -351,55 +350,27 @@ func settingRange(i int32) (lo, hi int64) {
 
 // checkSetting says what is wrong with a number for a setting, or nothing. A quorum's upper bound is the number of
 // servers, which is checked where that is known.
-func checkSetting(i int32, n int64) string {
+func checkSetting(i int32, n int64, millis bool) string {
 	lo, hi := settingRange(i)
 	if n < lo || n > hi {
-		return fmt.Sprintf("%s is %d, but must be from %d to %d", dsl.SettingNames()[i], n, lo, hi)
+		return fmt.Sprintf("%s is %s, but must be from %s to %s", dsl.SettingNames()[i], settingText(i, n, millis), settingText(i, lo, millis), settingText(i, hi, millis))
 	}
 	return ""
 }
 
 // settingHint says what to write in the place of a wrong number, where that is known.
-func settingHint(i int32, n int64) string {
+func settingHint(i int32, n int64, millis bool) string {
 	if i == setPermits && n < 1 {
 		return "a lock that one client at a time may have has `permits 1`, the default"
 	}
 	name := dsl.SettingNames()[i]
 	switch lo, hi := settingRange(i); {
 	case n < lo:
-		return fmt.Sprintf("write `%s %d` or more", name, lo)
+		return fmt.Sprintf("write `%s %s` or more", name, settingText(i, lo, millis))
 	case n > hi:
-		return fmt.Sprintf("write `%s %d` or less", name, hi)
+		return fmt.Sprintf("write `%s %s` or less", name, settingText(i, hi, millis))
 	}
 	return ""
-}
-
-// maxDigits is how long a number from outside may be: what has so many digits is an int64 and leaves room to count on.
-const maxDigits = 18
-
-// tooLarge tells whether a text is an integer that parseInt does not take.
-func tooLarge(s string) bool {
-	digits := strings.TrimPrefix(s, "-")
-	return len(digits) > maxDigits && strings.Trim(digits, "0123456789") == ""
-}
-
-// parseInt reads a decimal integer as the language writes it: digits, with a minus before them at most.
-func parseInt(s string) (int64, bool) {
-	digits := strings.TrimPrefix(s, "-")
-	if digits == "" || len(digits) > maxDigits {
-		return 0, false
-	}
-	var n int64
-	for i := range len(digits) {
-		if digits[i] < '0' || digits[i] > '9' {
-			return 0, false
-		}
-		n = n*10 + int64(digits[i]-'0')
-	}
-	if len(digits) < len(s) {
-		n = -n
-	}
-	return n, true
 }
 
 func orList(words []string) string {

@@ -128,11 +128,11 @@ func (b *Binder) usedEarly(c *stepCheck, s *engine.Step, late *opening) {
 		first += b.reach(open.Hole)
 	}
 	line := late.check.src.Span.Start.Line
-	hint := fmt.Sprintf("move it to tick %d or later, or open the session earlier", first)
+	hint := fmt.Sprintf("move it to %s or later, or open the session earlier", b.instant(first))
 	if first == s.At {
 		detail, hint = "Within a tick the lines of the file are done from top to bottom.", "write it below the line that opens the session"
 	}
-	b.faults.add(dsl.CodeEarlySession, c.src.Span, fmt.Sprintf("the session that this needs is opened at %d, on line %d", first, line), detail,
+	b.faults.add(dsl.CodeEarlySession, c.src.Span, fmt.Sprintf("the session that this needs is opened at %s, on line %d", b.time(first), line), detail,
 		b.exclude(hint, []int32{c.step, late.check.step}, compare(lineTick(c.src), ">=", lineTick(b.rootOf(late)))))
 	b.pickLate(open.Hole, -1)
 }

@@ -44,7 +44,7 @@ func (w *witnesses) border(ctx context.Context) (*Border, error) {
 		cells *= len(holes[i].Values)
 		a := Axis{Name: holes[i].Name}
 		for _, v := range holes[i].Values {
-			a.Values = append(a.Values, Value{Name: a.Name, N: v})
+			a.Values = append(a.Values, Value{Name: a.Name, N: v, Millis: holes[i].Millis})
 		}
 		b.Axes = append(b.Axes, a)
 	}

@@ -8,6 +8,7 @@ import (
 	"dlock/audit"
 	"dlock/dsl/compile"
 	"dlock/engine"
+	"dlock/internal/source/duration"
 	"dlock/internal/source/steptext"
 )
 
@@ -55,7 +56,7 @@ func pins(r *Run, liveness bool) string {
 		if w.Applied == engine.Never() {
 			continue
 		}
-		fmt.Fprintf(&b, "expect at %d %s %s\n", w.Applied.Tick, rec.Program.Clients[w.Client], w.Outcome())
+		fmt.Fprintf(&b, "expect at %s %s %s\n", duration.Format(w.Applied.Tick, rec.Program.Millis), rec.Program.Clients[w.Client], w.Outcome())
 	}
 	for l := range audit.NumLaws {
 		if n := r.Audit.Counts[l]; n > 0 && (liveness || l.Kind() != audit.Liveness) {
@@ -133,7 +134,7 @@ func (f *flattener) locks() {
 		var own []string
 		for s, v := range compile.SettingsOf(&f.p.Locks[i].Settings) {
 			if v != all[s] {
-				own = append(own, v.Name+" "+v.Text())
+				own = append(own, v.Name+" "+v.InUnits(f.p.Millis).Text())
 			}
 		}
 		fmt.Fprintf(&f.b, "lock %s", f.p.Locks[i].Name)

@@ -143,7 +143,7 @@ func fillHoles(d *edit.Doc, holes []compile.FamilyHole, choice []int64) []edit.E
 		hole := &holes[h]
 		switch v := hole.Values[max(choice[h], 0)]; { // a hole without a choice is in a line that is dropped
 		case hole.Kind == dsl.NumberHole:
-			edits[h] = d.SetNumber(hole.Span, v)
+			edits[h] = d.SetTime(hole.Span, v, hole.Millis)
 		case hole.Kind == dsl.ServerHole:
 			edits[h] = edit.Replace(hole.Span, hole.Text(v))
 		case v == 0:

@@ -182,7 +182,7 @@ func (w *witnesses) chosen(choice []int64) []Value {
 		if choice[h] < 0 {
 			continue
 		}
-		v := Value{Name: hole.Name, N: hole.Values[choice[h]]}
+		v := Value{Name: hole.Name, N: hole.Values[choice[h]], Millis: hole.Millis}
 		if hole.Kind == dsl.ServerHole {
 			v.Word = fmt.Sprintf("s%d", v.N)
 		}

@@ -112,3 +112,16 @@ func Respell(text string) string {
 	}
 	return number + word
 }
+
+// Mismatch explains why a value from the command line must or must not have a unit. It returns "" if the value fits.
+func Mismatch(n int64, hasUnit, needsUnit, fileHasUnits bool) (reason, hint string) {
+	switch bare := Format(n, false); {
+	case hasUnit && !fileHasUnits:
+		return "the file has no units, and counts time in ticks", "write a number without a unit"
+	case hasUnit && !needsUnit:
+		return "it is a count, not a time", "write a number without a unit"
+	case !hasUnit && needsUnit && n != 0:
+		return "the file has units, so every time except 0 needs one", "write " + bare + "s or " + bare + "ms"
+	}
+	return "", ""
+}

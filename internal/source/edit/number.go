@@ -1,23 +1,31 @@
 package edit
 
 import (
-	"strconv"
-
 	"dlock/dsl"
+	"dlock/internal/source/duration"
 )
 
-// Number returns the literal for a value. Every number that a tool writes into a script goes through it.
-func Number(v int64) string { return strconv.FormatInt(v, 10) }
+// Number returns the literal for a count, or for a time in a file without units.
+func Number(v int64) string { return duration.Format(v, false) }
 
-// Value is the inverse of Number. It reports false for a token that is no number.
+// Value returns the value of a literal. It reports false for a token that is no number.
 func Value(t dsl.Token) (int64, bool) {
-	v, err := strconv.ParseInt(t.Text, 10, 64)
+	v, _, err := duration.Parse(t.Text)
 	return v, err == nil
+}
+
+// HasUnit reports whether a token is a duration.
+func HasUnit(t dsl.Token) bool {
+	_, unit, _ := duration.Parse(t.Text)
+	return unit > 0
 }
 
 // SetNumber replaces an expression or a hole by a value. It removes parentheses that are no longer needed, and gives a clock jump
 // its sign.
-func (d *Doc) SetNumber(at dsl.Span, v int64) Edit {
+func (d *Doc) SetNumber(at dsl.Span, v int64) Edit { return d.SetTime(at, v, false) }
+
+// SetTime is SetNumber for a value that is written as a duration if millis is set.
+func (d *Doc) SetTime(at dsl.Span, v int64, millis bool) Edit {
 	s, first := d.Find(at.Start.Offset)
 	_, last := d.Find(at.End.Offset - 1)
 	t := d.All[s].Tokens
@@ -28,7 +36,7 @@ func (d *Doc) SetNumber(at dsl.Span, v int64) Edit {
 	if is(first-1, "+") && is(first-2, "clock") {
 		first--
 	}
-	e := Tokens(t[first:last+1], Number(v))
+	e := Tokens(t[first:last+1], duration.Format(v, millis))
 	if v >= 0 && is(first-1, "clock") {
 		e.Text = "+" + e.Text
 	}

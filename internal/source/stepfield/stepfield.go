@@ -5,11 +5,10 @@ package stepfield
 import (
 	"cmp"
 	"iter"
-	"strconv"
 
 	"dlock/dsl"
 	"dlock/engine"
-	"dlock/internal/source/edit"
+	"dlock/internal/source/duration"
 )
 
 // Kind says what a number is.
@@ -161,11 +160,8 @@ func (k Kind) IsTime() bool { return fields[k].Measure != Count }
 func (k Kind) OfMessage() bool { return k == Arrives || k == Reply }
 
 // Format returns the literal for a value. Every time in a printed step goes through it.
-func (k Kind) Format(n engine.Tick) string {
-	if k.IsTime() {
-		return edit.Number(int64(n))
-	}
-	return strconv.FormatInt(int64(n), 10)
+func (k Kind) Format(n engine.Tick, millis bool) string {
+	return duration.Format(n, millis && k.IsTime())
 }
 
 // Formula returns where a step holds the number, or nil, and whether it is written as +N.

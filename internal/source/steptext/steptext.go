@@ -172,7 +172,7 @@ func (p Printer) format(k stepfield.Kind, n engine.Tick) string {
 	if p.Number != nil {
 		return p.Number(k, n)
 	}
-	return k.Format(n)
+	return k.Format(n, p.Program.Millis)
 }
 
 func (p Printer) servers(prefix string, s engine.Span) string {

@@ -26,7 +26,7 @@ func Write(p *engine.Program, lets bool) string {
 	w.locks(&head)
 	for v := range engine.Tick(100) {
 		if w.named[v] {
-			fmt.Fprintf(&head, "let n%d = %d\n", v, v)
+			fmt.Fprintf(&head, "let n%d = %s\n", v, stepfield.Tick.Format(v, p.Millis))
 		}
 	}
 	return head.String() + body.String()
@@ -45,14 +45,14 @@ func (w *writer) number(k stepfield.Kind, t engine.Tick) string {
 		w.named[t] = true
 		return "n" + strconv.Itoa(int(t))
 	}
-	return k.Format(t)
+	return k.Format(t, w.p.Millis)
 }
 
 func (w *writer) settings(b *strings.Builder) {
 	s := &w.p.Settings
 	for _, v := range compile.SettingsOf(s) {
 		if v.Name == "servers" || !v.AtDefault(int64(s.Servers)) {
-			fmt.Fprintf(b, "%s %s\n", v.Name, v.Text())
+			fmt.Fprintf(b, "%s %s\n", v.Name, v.InUnits(w.p.Millis).Text())
 		}
 	}
 }
@@ -64,7 +64,7 @@ func (w *writer) locks(b *strings.Builder) {
 		fmt.Fprintf(b, "lock %s {", w.p.Locks[i].Name)
 		for s, v := range compile.SettingsOf(&w.p.Locks[i].Settings) {
 			if v != all[s] {
-				fmt.Fprintf(b, " %s %s", v.Name, v.Text())
+				fmt.Fprintf(b, " %s %s", v.Name, v.InUnits(w.p.Millis).Text())
 			}
 		}
 		b.WriteString(" }\n")
