@@ -124,7 +124,7 @@ func (a *Auditor) orderSlots(rec *engine.Record) {
 		}
 		a.add(l.Start, int32(i), edgeOn)
 		a.add(l.Gone, int32(i), edgeOff)
-		if l.Ended == engine.RanOut && l.Start.Before(l.End) {
+		if (l.Ended == engine.RanOut || l.End.Before(l.Gone)) && l.Start.Before(l.End) {
 			a.add(l.End, int32(i), edgeOver)
 		}
 	}
@@ -294,6 +294,9 @@ func (a *Auditor) admits(places []slot, rec *engine.Record, who *asker, now engi
 		s := &places[i]
 		lets, lives := a.lets(s, rec, who, now)
 		if lives && rec.Leases[s.lease].Owner == who.owner {
+			if rec.Program.Settings.Upgrade && rec.Leases[s.lease].Shared && !who.shared {
+				continue
+			}
 			return lets
 		}
 		if !lets {

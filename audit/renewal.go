@@ -20,6 +20,7 @@ type renewer struct {
 	client, session int32 // session is 0 for a watchdog
 	since           engine.Moment
 	period, ttl     engine.Tick
+	last            engine.Tick // from which the period counts
 }
 
 // due returns the tick of the first renewal at or after t.
@@ -27,7 +28,7 @@ func (r *renewer) due(t engine.Tick) engine.Tick {
 	if t == engine.Forever {
 		return t
 	}
-	return r.since.Tick + max((t-r.since.Tick+r.period-1)/r.period, 1)*r.period
+	return r.last + max((t-r.last+r.period-1)/r.period, 1)*r.period
 }
 
 // outage is a half-open interval in which renewals do not reach a server.
@@ -99,10 +100,13 @@ func (a *Auditor) findRenewers(rec *engine.Record) {
 		switch {
 		case (e.Outcome == engine.Granted || e.Outcome == engine.Connected) && s.Watchdog > 0:
 			stop(e.Client, session)
-			a.renewers = append(a.renewers, renewer{e.Client, session, e.At, s.Watchdog, rec.Program.Settings.TTL(s.TTL)})
-		case (e.Verb == engine.Release || e.Verb == engine.Disconnect) && e.At == rec.Asks[e.Index].Sent,
-			e.Verb == engine.WatchdogStop, e.Verb == engine.Keepalive && e.Outcome == engine.Lost:
+			a.renewers = append(a.renewers, renewer{e.Client, session, e.At, s.Watchdog, rec.Program.Settings.TTL(s.TTL), e.At.Tick})
+		case e.Cause != engine.Open && s.Verb == engine.Connect:
+			stop(e.Client, rec.Program.SessionOf(s.Owner))
+		case stopsRenewals(rec, e):
 			stop(e.Client, session)
+		case e.Background && e.Verb != engine.Release:
+			a.rephase(e, session)
 		case e.Verb == engine.KeepaliveStop:
 			if s.As {
 				session = rec.Program.SessionOf(s.Owner)
@@ -114,6 +118,32 @@ func (a *Auditor) findRenewers(rec *engine.Record) {
 			}
 		case e.Verb == engine.Crash || e.Verb == engine.ClientRestart:
 			a.renewers = slices.DeleteFunc(a.renewers, func(r renewer) bool { return r.client == e.Client })
+		}
+	}
+}
+
+// stopsRenewals reports whether an event ends the background renewals of its lock or session.
+func stopsRenewals(rec *engine.Record, e *engine.Event) bool {
+	switch e.Verb {
+	case engine.Release, engine.Disconnect:
+		if rec.Asks[e.Index].Nested {
+			return e.Outcome.Is(engine.Expired)
+		}
+		return e.At == rec.Asks[e.Index].Sent
+	case engine.Renew, engine.Keepalive:
+		if rec.Asks[e.Index].Ignored {
+			return rec.Program.Settings.LossNotice == engine.LossSilent
+		}
+		return e.Verb == engine.Keepalive && e.Outcome == engine.Lost
+	}
+	return e.Verb == engine.WatchdogStop || e.Cause != engine.Open
+}
+
+// rephase notes a background renewal. One that was overdue or retried shifts those that follow.
+func (a *Auditor) rephase(e *engine.Event, session int32) {
+	for i := range a.renewers {
+		if r := &a.renewers[i]; r.client == e.Client && r.session == session {
+			r.last = e.Sent
 		}
 	}
 }

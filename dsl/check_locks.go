@@ -296,5 +296,6 @@ func (c *checker) claimOf(e *Expect, l *expectLine) {
 
 // ofAllLocks tells whether a setting cannot be set for one lock.
 func ofAllLocks(setting string) bool {
-	return slices.Contains([]string{"servers", "quorum", "horizon"}, setting)
+	rule := RuleOfSetting(setting)
+	return rule != nil && rule.global
 }

@@ -238,7 +238,7 @@ func outcomesOf(rule *verbRule, s *Step) []string {
 	if s.IfCheck || s.IfValid {
 		out = append(out, "skipped")
 	}
-	if s.Watchdog != nil {
+	if s.Watchdog != nil || s.Verb == Acquire && s.TTL == nil { // a lock is also lost with its session
 		out = append(out, "lost")
 	}
 	return out

@@ -134,6 +134,7 @@ func (w *World) stopWaiting(id int32) {
 func (w *World) denied(o *Op) {
 	a := &w.rec.Attempts[o.Attempt]
 	a.Decided, o.Outcome = w.Now, Denied
+	a.Abandoned = w.abandoned(o)
 	w.refusedAgain(o)
 	tr := &w.Trials[o.Trial]
 	rt := &w.rec.Trials[tr.Record]
@@ -141,11 +142,11 @@ func (w *World) denied(o *Op) {
 	if !s.Wait || w.waitEnd(tr) != TrialHorizon { // whoever sleeps at the horizon would sleep on
 		w.handBack(o)
 	}
-	next, over := w.Now.Tick+s.Retry, w.gone(o)
+	next, over := w.Now.Tick+s.Retry, w.gone(o) || a.Abandoned
 	switch {
 	case s.Wait:
 		rt.End = w.waitEnd(tr)
-		if over || rt.End == TrialOpen && s.Look == 0 {
+		if over || a.Victim || rt.End == TrialOpen && s.Look == 0 {
 			rt.End = TrialDenied
 		}
 	case s.Retry == 0, over: // no later poll could be granted without its session
@@ -183,10 +184,10 @@ func (w *World) giveUp(tr *Retrying) {
 	s := &w.p.Steps[tr.Step]
 	for k := tr.Had - 1; k >= 0; k-- {
 		lock, kept := w.lockOf(s, k), tr.Kept>>(keptBits*k)
-		switch {
-		case kept&heldBefore == 0 && w.p.SettingsOf(lock).Handback != HandbackOff:
+		if set := w.p.SettingsOf(lock); (kept&heldBefore == 0 || set.Counted) && set.Handback != HandbackOff {
 			w.release(tr.Step, lock, true)
-		case kept&(heldBefore|renewedBefore) == heldBefore && s.Watchdog > 0:
+		}
+		if kept&(heldBefore|renewedBefore) == heldBefore && s.Watchdog > 0 {
 			w.Standing(s.Client, lock).Watchdog = 0 // it was this acquire's
 		}
 	}
@@ -202,7 +203,7 @@ func (w *World) granted(o *Op) {
 	a.Decided, a.Outcome, a.Token = w.Now, Granted, o.Token
 	tr := &w.Trials[o.Trial]
 	more := int(tr.Had) < s.Also.Len()
-	if more && o.Again && c.Belief != None {
+	if more && (o.Again || a.Upgrade) && c.Belief != None {
 		tr.Kept |= heldBefore << (keptBits * tr.Had)
 		if c.Watchdog != 0 {
 			tr.Kept |= renewedBefore << (keptBits * tr.Had)
@@ -219,6 +220,7 @@ func (w *World) granted(o *Op) {
 	c.Token, c.Shared, c.TTL = o.Token, o.Shared, o.TTL
 	w.fenceGrant(o.Lock, o.Token)
 	c.ValidUntil = w.validUntil(o)
+	w.trackGrant(o, c, a)
 	if !a.Again {
 		w.exchange(o.Client, o.Lock)
 	}
@@ -237,19 +239,34 @@ func (w *World) granted(o *Op) {
 	w.outcome(o.Step, Granted)
 }
 
+// trackGrant updates a client's re-entry count and its deadline.
+func (w *World) trackGrant(o *Op, c *Standing, a *Attempt) {
+	if w.p.SettingsOf(o.Lock).Counted {
+		w.countGrant(c, a)
+	}
+	if c.granted == 0 || !a.Again || w.p.Steps[o.Step].Watchdog > 0 {
+		c.granted = o.Step + 1
+	}
+	if o.Session > 0 {
+		w.disarm(o.Client, o.Lock) // the session has the deadline
+	} else {
+		w.resetDeadline(o, c.granted-1, o.TTL)
+	}
+}
+
 // validUntil is what the client's clock shows when a grant is over, as far as the client can know: its ttl after the send, or when its
 // session is.
 func (w *World) validUntil(o *Op) Tick {
 	if o.Session > 0 {
 		return w.link(o.Client, o.Session).ValidUntil
 	}
-	return o.SentClock.Plus(w.p.SettingsOf(o.Lock).TTL(o.TTL))
+	return o.SentClock.Plus(w.p.SettingsOf(o.Lock).trusted(o.TTL))
 }
 
 // tooOld is Redlock's validity rule: the ttl, less the margin, has passed since the send on the client's clock.
 func (w *World) tooOld(o *Op) bool {
 	set := w.p.SettingsOf(o.Lock)
-	if !set.Validity {
+	if !set.Validity && set.DriftPercent == 0 {
 		return false
 	}
 	end := w.validUntil(o)

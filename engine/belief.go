@@ -40,7 +40,8 @@ func (w *World) exchange(client, lock int32) {
 // ends no wish.
 func (w *World) disbelieve(client, lock int32, why Ending) {
 	c := w.Standing(client, lock)
-	c.ValidUntil = NoLease
+	c.ValidUntil, c.granted, c.nesting = NoLease, 0, nesting{}
+	w.disarm(client, lock)
 	if c.Belief == None {
 		if why == ByRelease || why == ByNotice || why == ByCrash {
 			c.Wants = 0

@@ -33,6 +33,16 @@ type Standing struct {
 	Checked    bool  // its last check said yes
 	Leased     bool  // its last acquire asked for leases of their own
 	Session    int32 // that of its last acquire
+	granted    int32 // 1 plus the acquire that its belief rests on; 0 for none
+	nesting    nesting
+}
+
+// grantStep returns the acquire that the client's belief rests on, or the fallback.
+func (c *Standing) grantStep(fallback int32) int32 {
+	if c.granted == 0 {
+		return fallback
+	}
+	return c.granted - 1
 }
 
 // Copy is what a client knows of a resource.
@@ -50,6 +60,10 @@ func (w *World) renew(i, lock int32, ttl Tick, background bool) {
 // release lets go at the send: the client stops believing and relies on nothing, whether or not a server hears of it.
 func (w *World) release(i, lock int32, background bool) {
 	s := &w.p.Steps[i]
+	if w.Standing(s.Client, lock).nesting.depth > 0 {
+		w.releaseNested(i, lock, background)
+		return
+	}
 	w.disbelieve(s.Client, lock, ByRelease)
 	w.Standing(s.Client, lock).Watchdog = 0
 	for sv, end := w.parts(lock); sv < end; sv++ {
@@ -82,5 +96,6 @@ func (w *World) watch(it *Item) {
 		return
 	}
 	w.rewatch(it)
+	w.startTrying(it.Client, int32(it.Lock), 0)
 	w.renew(it.Of, int32(it.Lock), w.p.Steps[it.Of].TTL, true)
 }

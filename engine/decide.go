@@ -34,6 +34,9 @@ func (w *World) decide(id int32) {
 			w.settleFor(id, heard/2+1)
 		}
 	}
+	if w.abandoned(o) || o.Wait && w.rec.Attempts[o.Attempt].Victim {
+		good, bad = false, true
+	}
 	if !good && !bad {
 		return
 	}
@@ -88,6 +91,9 @@ func (w *World) answered(o *Op, good, heard bool) {
 		return
 	}
 	c := w.Standing(o.Client, o.Lock)
+	if good && o.Verb == Renew && w.p.Settings.DriftPercent > 0 && w.tooOld(o) {
+		good, w.rec.Asks[o.Index].Invalid = false, true
+	}
 	o.Outcome = Unheard
 	if heard {
 		o.Outcome = outcomeOf(o.Verb, good, int(o.Taken) >= w.p.SettingsOf(o.Lock).Quorum)
@@ -109,10 +115,22 @@ func (w *World) answered(o *Op, good, heard bool) {
 		w.told(o)
 		// A lease in a session ends with the session, whatever is renewed.
 		if c.Session == 0 && c.Belief != None {
-			c.ValidUntil = o.SentClock.Plus(w.p.SettingsOf(o.Lock).TTL(o.TTL))
+			c.ValidUntil = o.SentClock.Plus(w.p.SettingsOf(o.Lock).trusted(o.TTL))
+			w.resetDeadline(o, c.grantStep(o.Step), o.TTL)
 		}
 	case Lost:
-		w.disbelieve(o.Client, o.Lock, ByLost)
+		if !w.ignoresRefusal(o) {
+			w.disbelieve(o.Client, o.Lock, ByLost)
+		}
+	case Expired, Taken:
+		if o.nested {
+			w.disbelieve(o.Client, o.Lock, ByRelease)
+			c.Watchdog = 0
+		}
+	case Unheard:
+		if o.Background && o.Verb == Renew {
+			w.retrySooner(o)
+		}
 	case Yes:
 		c.Checked = true
 		w.told(o)
@@ -123,7 +141,7 @@ func (w *World) answered(o *Op, good, heard bool) {
 	w.settled(o)
 	if o.Background {
 		// The block belongs to the grant: it runs once, at the first renewal that comes back lost.
-		if o.Outcome == Lost && !c.LossTold {
+		if o.Outcome == Lost && !c.LossTold && !ask.Ignored {
 			c.LossTold = true
 			w.outcome(o.Step, Lost)
 		}

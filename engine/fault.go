@@ -62,6 +62,7 @@ func (w *World) crashServer(sv int32, s *Step) int32 {
 			w.reclock(part)
 		}
 	})
+	w.resetExpiry(sv)
 	w.reclockSessions(sv)
 	return down
 }
@@ -89,16 +90,20 @@ func (w *World) serverClock(i, sv int32) int32 {
 
 // restart brings a server up; one that was not down restarts in an instant.
 func (w *World) restart(sv int32, step *Step) int32 {
+	kind := step.Restart
+	if w.p.Settings.RestartLeases == LeasesDropped {
+		kind = max(kind, RestartEmpty)
+	}
 	f := w.Servers[sv].Crash
 	if f == None {
 		f = w.fault(Fault{Kind: FaultServerCrash, Client: None, Server: sv, Line: step.Line})
 	}
-	w.rec.Faults[f].End, w.rec.Faults[f].Restart = w.Now, step.Restart
+	w.rec.Faults[f].End, w.rec.Faults[f].Restart = w.Now, kind
 	if still := w.Servers[sv].Still; still != None {
 		w.rec.Faults[still].End = w.Now
 	}
 	w.settleSessions(sv)
-	if step.Restart != RestartKept {
+	if kind != RestartKept {
 		w.dropSessions(sv)
 	}
 	w.eachPart(sv, sv, func(part int32) {
@@ -110,13 +115,14 @@ func (w *World) restart(sv int32, step *Step) int32 {
 			s.Clock.Run(w.Now.Tick)
 			w.reclock(part)
 		}
-		if step.Restart != RestartKept {
+		if kind != RestartKept {
 			w.drop(part, ByRestart)
 		}
-		if step.Restart == RestartWiped {
+		if kind == RestartWiped {
 			s.Token = 0
 		}
 	})
+	w.resetExpiry(sv)
 	w.reclockSessions(sv)
 	return f
 }
@@ -126,6 +132,7 @@ func (w *World) clientClock(i int32) {
 	s := &w.p.Steps[i]
 	index := w.clockFault(s, None)
 	w.Clients[s.Client].Clock.Befall(&w.rec.Faults[index])
+	w.reclockTimers(s.Client)
 	w.simple(i, index)
 }
 

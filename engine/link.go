@@ -10,6 +10,8 @@ type Link struct {
 	Opened     Moment  // when the connect was sent that it heard of last
 	Waits      []int32 // its trials that stand in a queue in the session
 	ended      Moment  // when it last disconnected or learned that the session is over
+	step       int32   // its last connect
+	abandoned  bool    // it gave the session up by its own clock, and has not connected since
 }
 
 func (w *World) link(client, session int32) *Link {
@@ -28,7 +30,7 @@ func (w *World) connect(i int32) {
 		}
 	}
 	link := w.link(s.Client, session)
-	link.TTL = s.TTL
+	link.TTL, link.step, link.abandoned = s.TTL, i, false
 	w.ask(Op{Verb: Connect, Step: i, Session: session, TTL: w.p.Settings.TTL(s.TTL)})
 }
 
@@ -98,6 +100,13 @@ func (w *World) settledSession(o *Op, good, heard bool) {
 		o.Outcome = Expired
 	}
 	w.rec.Asks[o.Index].Decided, w.rec.Asks[o.Index].Outcome = w.Now, o.Outcome
+	if o.Outcome == Lost && w.ignoresRefusal(o) {
+		w.settled(o)
+		return
+	}
+	if o.Outcome == Unheard && o.Background {
+		w.retrySooner(o)
+	}
 	told := false
 	if o.Session != stray {
 		link := w.link(o.Client, o.Session)
@@ -137,7 +146,8 @@ func (w *World) gone(o *Op) bool {
 
 // sessionGoesOn lets a client count on its session, and on the locks that it has in it, from the send of what was answered.
 func (w *World) sessionGoesOn(o *Op, link *Link) {
-	link.ValidUntil = max(link.ValidUntil, o.SentClock.Plus(w.p.Settings.TTL(link.TTL)))
+	link.ValidUntil = max(link.ValidUntil, o.SentClock.Plus(w.p.Settings.trusted(link.TTL)))
+	w.resetDeadline(o, link.step, link.TTL)
 	for lock := range int32(w.p.LockCount()) {
 		c := w.Standing(o.Client, lock)
 		granted := c.Belief != None && w.rec.Beliefs[c.Belief].By == Acquire // possibly before the connect was answered
@@ -161,12 +171,7 @@ func (w *World) sessionLost(o *Op) {
 	if o.Verb != Connect {
 		link.ended = w.Now
 	}
-	for lock := range int32(w.p.LockCount()) {
-		c := w.Standing(o.Client, lock)
-		if c.Session == o.Session && c.Belief != None && w.rec.Beliefs[c.Belief].Start.Before(o.Sent) {
-			w.disbelieve(o.Client, lock, BySession)
-		}
-	}
+	w.loseLocks(o.Client, o.Session, o.Sent, BySession)
 }
 
 // pushKeepalive queues the next keepalive of a connect, up to the horizon.
@@ -189,6 +194,7 @@ func (w *World) beat(it *Item, send bool) {
 	s := &w.p.Steps[it.Of]
 	w.pushKeepalive(it.Of, it.Client, it.Arg, it.Tick+s.Watchdog)
 	if send {
+		w.startTrying(it.Client, None, w.p.SessionOf(s.Owner))
 		w.keepalive(it.Of, w.p.SessionOf(s.Owner), true)
 	}
 }

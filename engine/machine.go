@@ -86,10 +86,20 @@ func (w *World) Do(it Item) {
 		w.stopStanding(it.Of)
 	case ItemOver:
 		w.endPlaces(it.Of)
+	case ItemDeadline:
+		w.checkDeadline(it.Of)
+	case ItemDetect:
+		w.detectDeadlock(it.Of)
+	}
+	if w.p.Settings.LossNotice == LossByWatch {
+		w.fireWatches()
 	}
 	if len(w.Waiters) > 0 && w.stirs(&it) {
 		for lock := range w.Waiters {
 			w.pass(int32(lock))
+		}
+		if w.p.Settings.LossNotice == LossByWatch {
+			w.fireWatches() // of the new holders
 		}
 	}
 }

@@ -161,8 +161,9 @@ func (w *World) answer(id, sv int32, a Answer, heard Tick) {
 	if heard == Forever {
 		if a.Vote != None {
 			w.rec.Votes[a.Vote].Lost = true
-			if a.Yes && o.Decided && o.Outcome != Granted && w.p.SettingsOf(o.Lock).Handback == HandbackAll && !w.forgotten(o) {
-				w.giveBack(id, a.Vote)
+			mode := w.p.SettingsOf(o.Lock).Handback
+			if a.Yes && o.Decided && o.Outcome != Granted && (mode == HandbackAll || mode == HandbackEverywhere) && !w.forgotten(o) {
+				w.giveBack(o, a.Vote)
 			}
 		}
 		return
@@ -231,7 +232,7 @@ func (w *World) hearServer(id int32, a *Answer) {
 	case o.Verb != Acquire:
 	case o.Outcome != Granted:
 		if w.p.SettingsOf(o.Lock).Handback != HandbackOff {
-			w.giveBack(id, a.Vote)
+			w.giveBack(o, a.Vote)
 		}
 	case w.rec.Grants[o.Grant].Heard.Tick == w.Now.Tick && token > o.Token:
 		// A vote of the tick of the decision counts, also when another line's work came between.

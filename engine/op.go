@@ -47,6 +47,7 @@ type Op struct {
 
 	GaveUp  bool // acquire: its client stopped waiting
 	Decided bool
+	nested  bool // release: as in Ask
 	Outcome Outcome
 	Life    int32 // its client's at the send
 	Session int32 // that it is about or, of an acquire, asks in
@@ -97,7 +98,8 @@ func (w *World) ask(o Op) {
 		if o.Verb.OfSession() {
 			lock = None
 		}
-		w.rec.Asks = append(w.rec.Asks, Ask{Client: o.Client, Verb: o.Verb, Lock: lock, Session: o.Session, Line: o.Line, Sent: w.Now, Decided: Never()})
+		w.rec.Asks = append(w.rec.Asks, Ask{Client: o.Client, Verb: o.Verb, Lock: lock, Session: o.Session, Line: o.Line, Sent: w.Now, Decided: Never(),
+			Nested: o.nested})
 		o.Index = int32(len(w.rec.Asks) - 1)
 	}
 	o.Looks = o.Wait && w.rec.Trials[w.Trials[o.Trial].Record].Polls > 1
@@ -146,8 +148,8 @@ func (w *World) ask(o Op) {
 	}
 	w.decide(id)
 	if !w.Ops[id].Decided {
-		if s := &w.p.Steps[o.Step]; o.Verb == Acquire && s.GiveUp > 0 {
-			w.Push(Item{Tick: w.Now.Tick + s.GiveUp, Line: o.Line, Server: None, Client: o.Client, Kind: ItemGiveUp, Of: id})
+		if after := w.timeout(&o); after > 0 {
+			w.Push(Item{Tick: w.Now.Tick + after, Line: o.Line, Server: None, Client: o.Client, Kind: ItemGiveUp, Of: id})
 		}
 		w.event(Event{Verb: o.Verb, Outcome: Sent, Client: o.Client, Step: o.Step, Line: o.Line, Sent: w.Now.Tick,
 			Heard: Forever, Index: w.entry(&w.Ops[id]), Background: o.Background})

@@ -207,6 +207,9 @@ func (e *Event) list() int {
 
 // About gives the lock and the resource that an event is about, each None if it is about none.
 func (r *Record) About(e *Event) (lock, resource int32) {
+	if e.Cause != Open {
+		return int32(e.lock), None
+	}
 	s := &r.Program.Steps[e.Step]
 	switch e.Verb {
 	case Acquire:

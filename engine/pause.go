@@ -43,6 +43,7 @@ func (w *World) heldUp(it *Item) bool {
 	case it.Kind == ItemEvery:
 		w.again(it)
 		return true
+	case w.p.Settings.Overdue == OverdueSend && c.PausedUntil <= w.Horizon: // renewals are put off like all other work
 	case it.Kind == ItemRenew:
 		if w.Watching(it) {
 			w.rewatch(it)

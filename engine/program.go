@@ -54,6 +54,7 @@ const (
 	HandbackAll Handback = iota
 	HandbackConfirmed
 	HandbackOff
+	HandbackEverywhere
 )
 
 // Tokens says who numbers the grants.
@@ -106,6 +107,22 @@ type Settings struct {
 	Waiting    Service  `setting:"waiting"`
 	QueueGrace Tick     `setting:"queue-grace"`
 	Horizon    Tick     `setting:"horizon"` // the last tick at which a retry or a watchdog asks, or a waiter waits
+
+	Counted        bool          `setting:"reentrant counted"` // with Reentrant
+	Upgrade        bool          `setting:"upgrade"`
+	Deadline       Deadline      `setting:"renew-deadline"`
+	LossNotice     LossNotice    `setting:"loss-notice"`
+	Overdue        Overdue       `setting:"renew-overdue"`
+	RestartLeases  RestartLeases `setting:"restart-leases"`
+	DelayAfter     DelayAfter    `setting:"delay-after"`
+	CrashCloses    bool          `setting:"crash-closes"`
+	DeadlockCheck  bool          `setting:"deadlock-check"`
+	DeadlockAfter  Tick          `setting:"deadlock-check"` // with DeadlockCheck
+	DeadlineAfter  Tick          `setting:"renew-deadline"` // with DeadlineFixed
+	RenewRetry     Tick          `setting:"renew-retry"`    // 0 is off, as in the fields below
+	DriftPercent   int           `setting:"drift-percent"`
+	TimeoutPercent int           `setting:"timeout-percent"`
+	TTLFactor      int           `setting:"ttl-factor"`
 }
 
 // OrdersQueue tells whether one place orders the queue of the lock: the only server, or one log for all of them.
@@ -114,10 +131,13 @@ func (s *Settings) OrdersQueue() bool { return s.Servers == 1 || s.Tokens == Tok
 // JudgesQueue tells whether the servers judge that a lease is over. They have to where the lock passes on and nobody asks.
 func (s *Settings) JudgesQueue() bool { return s.Judge == JudgeServer || s.Judge == JudgeCallerTTL }
 
-// TTL is a duration as the settings let it count.
+// TTL returns for how long a server keeps a lease with a ttl of n.
 func (s *Settings) TTL(n Tick) Tick {
 	if !s.Leases {
 		return Forever
+	}
+	if s.TTLFactor > 1 && n != Forever {
+		return n * Tick(s.TTLFactor)
 	}
 	return n
 }

@@ -5,19 +5,22 @@ type ItemKind uint8
 
 // The kinds of items, each with what it is of.
 const (
-	ItemStep   ItemKind = iota // a step takes its turn; Arg is its client's life, if it follows an outcome or a pause put it off
-	ItemEvery                  // a step of an every line takes its turn once more
-	ItemPoll                   // a trial asks again
-	ItemRenew                  // a step's watchdog renews; Arg is the watchdog's generation
-	ItemLand                   // an operation's request lands; Arg is what it carries with judge observed (saw)
-	ItemReply                  // an operation's answer is heard; Arg is the answer, None from the resource
-	ItemSilent                 // an operation's client takes note that no answer will come
-	ItemGiveUp                 // an operation's client stops waiting for answers
-	ItemKeep                   // a connect's keepalive; Arg is their generation
-	ItemLook                   // a trial's client looks how it stands in the queue
-	ItemLeave                  // a trial's client stops standing in the queue
-	ItemTurn                   // a lock's queue is looked at, before any line of the tick has its turn
-	ItemOver                   // the places in queues of a session that may be over are looked at, as early
+	ItemStep     ItemKind = iota // a step takes its turn; Arg is its client's life, if it follows an outcome or a pause put it off
+	ItemEvery                    // a step of an every line takes its turn once more
+	ItemPoll                     // a trial asks again
+	ItemRenew                    // a step's watchdog renews; Arg is the watchdog's generation
+	ItemLand                     // an operation's request lands; Arg is what it carries with judge observed (saw)
+	ItemReply                    // an operation's answer is heard; Arg is the answer, None from the resource
+	ItemSilent                   // an operation's client takes note that no answer will come
+	ItemGiveUp                   // an operation's client stops waiting for answers
+	ItemKeep                     // a connect's keepalive; Arg is their generation
+	ItemLook                     // a trial's client looks how it stands in the queue
+	ItemLeave                    // a trial's client stops standing in the queue
+	ItemTurn                     // a lock's queue is looked at, before any line of the tick has its turn
+	ItemOver                     // the places in queues of a session that may be over are looked at, as early
+	ItemDeadline                 // a renewal deadline may have passed, as early
+	ItemWatch                    // a watched lease may have expired, as early
+	ItemDetect                   // a queued operation is checked for a deadlock, as early
 )
 
 // Item is a piece of work that is due. The order of items is the law of language.md: by tick, then by line, then by
@@ -35,8 +38,8 @@ type Item struct {
 	Hole   int32  // 1 plus the undecided hole that the tick waits for, 0 for none
 }
 
-// OfQueue tells whether an item looks at those who wait in queues. It comes before every line of its tick and is nobody's work.
-func (x *Item) OfQueue() bool { return x.Kind == ItemTurn || x.Kind == ItemOver }
+// OfQueue tells whether an item looks at those who wait in queues, or at a timer. It comes before every line of its tick and is nobody's work.
+func (x *Item) OfQueue() bool { return ItemTurn <= x.Kind && x.Kind <= ItemDetect }
 
 // Before tells which of two items has its turn first.
 func (x *Item) Before(y *Item) bool {
@@ -144,7 +147,7 @@ func (w *World) Actor(it *Item) int32 {
 	switch it.Kind {
 	case ItemLand:
 		return w.Ops[it.Of].Client
-	case ItemTurn, ItemOver: // they never have to choose
+	case ItemTurn, ItemOver, ItemDeadline, ItemWatch, ItemDetect: // they never have to choose
 		return None
 	}
 	s := &w.p.Steps[it.Of]

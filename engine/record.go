@@ -28,7 +28,7 @@ const (
 	ByRestart                // the server came up without it
 	ByTakeover               // another asker judged it over and took the lock
 	ByOther                  // another client's unchecked release
-	ByCrash                  // beliefs: the client crashed
+	ByCrash                  // the client crashed; leases only with crash-closes
 	ByLost                   // beliefs: a renewal came back lost
 	ByNo                     // beliefs: a check came back no
 	ByRefusal                // beliefs: a write was refused by the fence or by guard lock
@@ -36,13 +36,15 @@ const (
 	BySteal                  // another client's acquire took it although it lived
 	ByDenied                 // beliefs: an acquire was denied that the holder's would not have been (reentrant)
 	BySession                // beliefs: the client heard that its session is over
-	ByGrant                  // beliefs: it shared the lock and has it alone now, or the other way round
+	ByGrant                  // it shared the lock and has it alone now, or the other way round
+	ByDeadline               // beliefs: the client gave up by its own clock
+	ByWatch                  // beliefs: a watch reported the loss
 )
 
 // String gives the word used in JSON and transcripts.
 func (e Ending) String() string {
 	return [...]string{"", "expired", "release", "handback", "revoked", "forgotten", "taken over", "freed by another", "crash",
-		"lost", "no", "refused", "notice", "stolen", "denied", "session", "granted"}[e]
+		"lost", "no", "refused", "notice", "stolen", "denied", "session", "granted", "deadline", "watch"}[e]
 }
 
 // Where a program has several locks, a server's part for each is told apart: Server is lock*servers+server in leases, promises,
@@ -132,23 +134,26 @@ type Vote struct {
 
 // Attempt is one round of asking: an acquire, or one poll of its retries.
 type Attempt struct {
-	Client   int32
-	Step     int32
-	Trial    int32
-	Line     int32
-	Sent     Moment
-	Decided  Moment // Never() if the run ended first
-	Outcome  Outcome
-	Token    int64
-	Cast     Moment // when the vote that made the quorum was cast; Never() if none did
-	Yes      int32  // votes cast for it, heard or not
-	HeardYes int32  // votes it heard
-	Need     int32  // votes that it counted to, if that is not the setting's quorum; else 0
-	Lock     int32
-	Session  int32 // that it asks in, 0 for none, -1 where its client has none
-	Again    bool  // its owner held the lock already (reentrant)
-	GaveUp   bool  // its client stopped waiting for answers
-	Invalid  bool  // denied by the validity rule although a quorum was heard
+	Client    int32
+	Step      int32
+	Trial     int32
+	Line      int32
+	Sent      Moment
+	Decided   Moment // Never() if the run ended first
+	Outcome   Outcome
+	Token     int64
+	Cast      Moment // when the vote that made the quorum was cast; Never() if none did
+	Yes       int32  // votes cast for it, heard or not
+	HeardYes  int32  // votes it heard
+	Need      int32  // votes that it counted to, if that is not the setting's quorum; else 0
+	Lock      int32
+	Session   int32 // that it asks in, 0 for none, -1 where its client has none
+	Again     bool  // its owner held the lock already (reentrant)
+	GaveUp    bool  // its client stopped waiting for answers
+	Invalid   bool  // denied by the validity rule although a quorum was heard
+	Upgrade   bool  // it made a shared lease of its owner exclusive
+	Victim    bool  // denied by the deadlock check
+	Abandoned bool  // denied since its client had given up the session
 }
 
 // TrialEnd says how an acquire with its retries ended.
@@ -332,6 +337,9 @@ type Event struct {
 	Reason Reason
 	// Background is set for a watchdog's renewals.
 	Background bool
+	// Cause is ByDeadline or ByWatch for a Notice that is no step; Step is then what took the lock or opened the session.
+	Cause Ending
+	lock  int8 // with Cause; None for a session
 }
 
 // Ask is one round of renew, release or check, or of connect, keepalive or disconnect.
@@ -343,6 +351,10 @@ type Ask struct {
 	Sent    Moment
 	Decided Moment
 	Outcome Outcome
+	Nested  bool  // release: its client undoes a counted re-entry, and goes on believing
+	Kept    bool  // release: a server undid a counted re-entry, and keeps the lease
+	Ignored bool  // renew, keepalive: refused, but the holder is not told (loss-notice)
+	Invalid bool  // renew: lost since the answers came after the ttl, less the drift
 	Token   int64 // renew with recreate: the new token, else 0
 	Session int32 // of what is asked about a session, which is about no lock
 

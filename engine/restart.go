@@ -17,6 +17,9 @@ func (w *World) crashClient(client, line int32) {
 		w.disbelieve(client, lock, ByCrash)
 		w.Standing(client, lock).Watchdog = 0
 	}
+	if w.p.Settings.CrashCloses {
+		w.closeConnections(client)
+	}
 	w.forgetLinks(client)
 	c.Crashed = true
 	for t := c.First; t < int32(len(w.rec.Trials)); t++ {

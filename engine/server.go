@@ -24,6 +24,8 @@ type Server struct {
 	LastVote Tick   // the server's reading at the last vote or renewal
 	Edition  int32  // judge observed: of the record, as it is now
 	Voters   uint64 // the clients that were voted into the living lease, as bits; a walker asks for them, of at most 64 clients
+	ttl      Tick   // of the last vote or renewal
+	nesting  nesting
 }
 
 // Settle ends the lease if the server's clock has passed its end. Leases that end come first in their tick, so a lease
@@ -51,7 +53,7 @@ func (w *World) endLease(sv int32, at Moment, why Ending) {
 	s.Live = false
 	l := &w.rec.Leases[s.Lease]
 	l.End, l.Ended = at, why
-	if why == ByRelease {
+	if why == ByRelease || why == ByCrash {
 		w.freeVotes(sv)
 	}
 }
@@ -73,7 +75,7 @@ func (w *World) drop(sv int32, why Ending) {
 func (w *World) extend(sv int32, from, ttl Tick) {
 	s := &w.Servers[sv]
 	s.LastVote = s.Clock.At(w.Now.Tick)
-	s.Stamp = from.Plus(ttl)
+	s.Stamp, s.ttl = from.Plus(ttl), ttl
 	if w.observed(s.Lock) {
 		w.edit(sv, ttl)
 		s.Stamp = Forever
@@ -135,7 +137,7 @@ func (w *World) openLease(id, sv int32) {
 		*counter++
 		token = *counter
 	}
-	s.Shared, s.Session = o.Shared, 0
+	s.Shared, s.Session, s.nesting = o.Shared, 0, nesting{}
 	if o.Verb == Acquire {
 		s.Session = o.Session
 	}
@@ -217,6 +219,9 @@ func (w *World) releaseAt(o *Op, sv int32) (freed, taken bool) {
 	s := &w.Servers[sv]
 	switch {
 	case !s.Held || w.over(s, o.SentClock, o.ttlFor(s), 0):
+	case s.Owner == o.Owner && w.p.SettingsOf(o.Lock).Counted && w.exitAt(sv):
+		w.rec.Asks[o.Index].Kept = true
+		return true, false
 	case s.Owner == o.Owner:
 		w.drop(sv, ByRelease)
 		freed = true

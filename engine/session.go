@@ -86,7 +86,9 @@ func (w *World) endSession(session, server int32, at Moment, reading Tick, why E
 	entry.End, entry.Ended = at, why
 	w.eachInSession(session, server, func(part int32) {
 		entry.Locks |= 1 << w.Servers[part].Lock
-		if why != RanOut {
+		set := w.p.SettingsOf(w.Servers[part].Lock)
+		delayed := why != ByRestart && set.DelayAfter == DelayAfterDisconnect && set.LockDelay > 0
+		if why != RanOut && !delayed {
 			w.drop(part, why)
 			return
 		}
@@ -166,7 +168,7 @@ func (w *World) sessionAt(o *Op, server int32) Answer {
 		}
 	case Disconnect:
 		if a.Yes = !a.Gone; a.Yes {
-			w.endSession(o.Session, server, w.Now, 0, ByRelease)
+			w.endSession(o.Session, server, w.Now, w.Servers[server].Clock.At(w.Now.Tick), ByRelease)
 			w.watchSession(o.Session)
 		}
 		w.cutSession(o.Client, o.Session, server)

@@ -16,12 +16,24 @@ func (w *World) vote(id, sv, saw int32) Answer {
 	case set.Reentrant && w.covers(s, o):
 		w.moveLease(sv, o)
 		s.Voters |= 1 << o.Client
+		if set.Counted {
+			s.nesting.enter(false)
+		}
 		v.Kind, v.Token, v.Lease = VoteAgain, w.rec.Leases[s.Lease].Token, s.Lease
 	case w.p.Steps[o.Step].Steal:
 		if s.Live && !w.over(s, o.SentClock, o.TTL, 0) && !w.outwaited(o, sv, saw, 0) {
 			w.endLease(sv, w.Now, BySteal)
 		}
 		w.openLease(id, sv)
+		v.Kind, v.Token, v.Lease = VoteYes, w.rec.Leases[s.Lease].Token, s.Lease
+	case set.Upgrade && w.upgrades(s, o):
+		if other := w.otherReader(sv, o); other != None {
+			if reader := &w.Servers[other]; !w.over(reader, o.SentClock, o.TTL, 0) {
+				v.Holder = w.rec.Leases[reader.Lease].Client
+			}
+			return Answer{Vote: n}
+		}
+		w.upgrade(id, sv)
 		v.Kind, v.Token, v.Lease = VoteYes, w.rec.Leases[s.Lease].Token, s.Lease
 	case s.Held && !w.over(s, o.SentClock, o.TTL, set.delay(s, o)) && !w.outwaited(o, sv, saw, set.LockDelay):
 		v.Kind = VoteNo
@@ -233,19 +245,20 @@ func (w *World) handBack(o *Op) {
 	var room someVotes
 	for _, i := range w.votesOf(o, room[:0]) {
 		v := &w.rec.Votes[i]
-		if v.Kind != VoteYes {
-			continue
-		}
-		if v.Heard != Forever || v.Lost && mode == HandbackAll {
-			w.giveBackVote(o, i)
+		if v.Kind != VoteNo && (v.Heard != Forever || v.Lost && mode == HandbackAll || mode == HandbackEverywhere) {
+			w.giveBack(o, i)
 		}
 	}
 }
 
-// giveBack gives back a vote, if it won a lease.
-func (w *World) giveBack(id, vote int32) {
-	if vote != None && w.rec.Votes[vote].Kind == VoteYes {
-		w.giveBackVote(&w.Ops[id], vote)
+// giveBack gives back a vote, if it won a lease or counted a re-entry.
+func (w *World) giveBack(o *Op, vote int32) {
+	switch {
+	case vote == None:
+	case w.rec.Votes[vote].Kind == VoteYes:
+		w.giveBackVote(o, vote)
+	case w.rec.Votes[vote].Kind == VoteAgain && w.p.SettingsOf(o.Lock).Counted:
+		w.uncount(o, &w.rec.Votes[vote])
 	}
 }
 
@@ -270,6 +283,9 @@ func (w *World) giveBackVote(o *Op, vote int32) {
 	inTime := o.Session == 0 && w.p.SettingsOf(o.Lock).TTL(o.TTL) == 0 // a lease of no tick kept nobody out
 	if s.Held && s.Lease == v.Lease && !w.over(s, w.Clients[o.Client].Clock.At(w.Now.Tick), o.TTL, 0) {
 		inTime = inTime || s.Live
+		if w.exitAt(part) { // the owner has the lock by another acquire too
+			return
+		}
 		w.drop(part, ByHandback)
 	}
 	v.Late = !inTime

@@ -24,15 +24,18 @@ type PlaceEnd uint8
 
 // The ends of a place.
 const (
-	PlaceOpen   PlaceEnd = iota
-	PlacePassed          // the lock passed to the waiter
-	PlaceLeft            // the waiter stopped waiting
-	PlaceLost            // its turn came, and queue-grace ticks later it had still not taken it
-	PlaceOver            // the session that it belonged to is over
+	PlaceOpen     PlaceEnd = iota
+	PlacePassed            // the lock passed to the waiter
+	PlaceLeft              // the waiter stopped waiting
+	PlaceLost              // its turn came, and queue-grace ticks later it had still not taken it
+	PlaceOver              // the session that it belonged to is over
+	PlaceDeadlock          // the deadlock check failed the request
 )
 
 // String gives the word used in JSON.
-func (e PlaceEnd) String() string { return [...]string{"", "passed", "left", "lost", "session"}[e] }
+func (e PlaceEnd) String() string {
+	return [...]string{"", "passed", "left", "lost", "session", "deadlock"}[e]
+}
 
 // InFront gives the place of a waiter that stood before an attempt and did not take its turn when the attempt was decided, nil if there was
 // none.
@@ -77,6 +80,9 @@ func (w *World) stand(id, sv int32) {
 	if o.Session != 0 {
 		w.Queued[o.Session-1].Places++
 		w.watchSession(o.Session)
+	}
+	if set := &w.p.Settings; set.DeadlockCheck && w.Now.Tick+set.DeadlockAfter <= MaxTick {
+		w.Push(Item{Tick: w.Now.Tick + set.DeadlockAfter, Server: None, Client: None, Kind: ItemDetect, Of: id})
 	}
 	if set := w.p.SettingsOf(o.Lock); set.Reentrant {
 		if n, _ := w.hadBefore(id); n >= set.Quorum {
@@ -130,6 +136,9 @@ func (w *World) stirs(it *Item) bool {
 // pass lets a lock pass to those who wait for it, in the order in which they came, as far as it is free at this moment. If it is
 // not, pass says itself when to look again.
 func (w *World) pass(lock int32) {
+	if w.someoneWaits(lock) && w.p.SettingsOf(lock).Upgrade {
+		w.passToUpgrader(lock)
+	}
 	for w.someoneWaits(lock) {
 		id := w.Waiters[lock][0]
 		next := w.freeFor(&w.Ops[id])
@@ -196,7 +205,7 @@ func (w *World) freeAt(sv int32, o *Op) Tick {
 	for part := sv; part != None; part = w.next(part) {
 		w.Settle(part)
 		s := &w.Servers[part]
-		if s.Held && s.Owner == o.Owner && !w.over(s, o.SentClock, o.TTL, 0) {
+		if s.Held && s.Owner == o.Owner && !w.over(s, o.SentClock, o.TTL, 0) && !w.upgrades(s, o) {
 			return w.placeFreeAt(part, o, 0) // when it is over, another place may be free at once
 		}
 		if s.Place%placesPerRequest == placesPerRequest-1 {
@@ -217,7 +226,7 @@ func (w *World) placeFreeAt(part int32, o *Op, delay Tick) Tick {
 	w.Settle(part)
 	s, set, now := &w.Servers[part], w.p.SettingsOf(o.Lock), w.Now.Tick
 	switch {
-	case !s.Held, set.Reentrant && w.covers(s, o), s.Shared && o.Shared && s.Owner != o.Owner:
+	case !s.Held, set.Reentrant && w.covers(s, o), s.Shared && o.Shared && s.Owner != o.Owner, w.upgrades(s, o):
 		return now
 	case set.Judge == JudgeCallerTTL:
 		return s.Clock.Reaches(s.LastVote.Plus(set.TTL(o.TTL)).Plus(delay), now)

@@ -40,6 +40,9 @@ type World struct {
 	voters  []int32  // scratch
 	ends    []Tick   // scratch
 
+	timers    []timer // see timerOf; empty without a renew-deadline
+	nextWatch Tick    // when the holders' watches are looked at next
+
 	// What is still to come, and what it refers to.
 	Queue   []Item // a heap; see Item.Before
 	Ops     []Op
@@ -149,6 +152,7 @@ func (w *World) start(p *Program, rec *Record) {
 	clear(w.Cuts)
 
 	w.startSessions()
+	w.startTimers()
 	w.Horizon = p.Settings.Horizon
 	for _, i := range p.Roots {
 		s := &p.Steps[i]

@@ -3,6 +3,7 @@ package compile
 import (
 	"reflect"
 	"slices"
+	"strings"
 	"sync"
 
 	"dlock/dsl"
@@ -24,11 +25,12 @@ var (
 func settingIndex(name string) int32 { return int32(slices.Index(dsl.SettingNames(), name)) }
 
 // landing says where a setting lands: in the fields of engine.Settings whose tag is its name. A setting that is either a
-// word or a number has a field for each.
+// word or a number has a field for each. A tag with a second word marks a flag for that word, which implies "on".
 type landing struct {
 	word, number, text int // fields; -1 for none
 	words              int // how many it has
 	on                 int // which of its words says yes, for a bool
+	flag, flagWord     int // the field for one word, and that word; -1 for none
 }
 
 var landings = sync.OnceValue(func() []landing {
@@ -37,9 +39,14 @@ var landings = sync.OnceValue(func() []landing {
 	fields := reflect.TypeFor[engine.Settings]()
 	for i, name := range names {
 		words := slices.DeleteFunc(dsl.SettingWords(name), func(w string) bool { return w == "number" || w == "text" })
-		l := landing{word: -1, number: -1, text: -1, words: len(words), on: slices.Index(words, "on")}
+		l := landing{word: -1, number: -1, text: -1, words: len(words), on: slices.Index(words, "on"), flag: -1, flagWord: -1}
 		for f := range fields.NumField() {
-			if fields.Field(f).Tag.Get("setting") != name {
+			setting, word, flag := strings.Cut(fields.Field(f).Tag.Get("setting"), " ")
+			if setting != name {
+				continue
+			}
+			if flag {
+				l.flag, l.flagWord = f, slices.Index(words, word)
 				continue
 			}
 			switch fields.Field(f).Type.Kind() {
@@ -56,20 +63,26 @@ var landings = sync.OnceValue(func() []landing {
 	return out
 })
 
-// land puts a setting's value into its fields. A number says what the last word says, and a word says 0.
+// land puts a setting's value into its fields. A number says "on", or else the value after the last word; a word says 0.
 func (l *landing) land(into reflect.Value, v int64) {
-	word, number := l.words-1, v
+	word, number := l.words, v
+	if l.on >= 0 {
+		word = l.on
+	}
 	if isWord(v) {
 		word, number = int(v-firstWord), 0
 	}
 	if l.number >= 0 {
 		into.Field(l.number).SetInt(number)
 	}
+	if l.flag >= 0 {
+		into.Field(l.flag).SetBool(word == l.flagWord)
+	}
 	if l.word < 0 {
 		return
 	}
 	if f := into.Field(l.word); f.Kind() == reflect.Bool {
-		f.SetBool(word == l.on)
+		f.SetBool(word == l.on || word == l.flagWord)
 	} else {
 		f.SetUint(uint64(word))
 	}
@@ -85,13 +98,18 @@ func (l *landing) value(name string, from reflect.Value) Value {
 		switch f := from.Field(l.word); {
 		case f.Kind() != reflect.Bool:
 			word = int(f.Uint())
+		case f.Bool() && l.flag >= 0 && from.Field(l.flag).Bool():
+			word = l.flagWord
 		case f.Bool():
 			word = l.on
 		default:
 			word = 1 - l.on
 		}
 	}
-	if l.number >= 0 && (word < 0 || word == l.words-1 && from.Field(l.number).Int() != 0) {
+	if word < 0 && l.words > 0 && from.Field(l.number).Int() == 0 {
+		word = 0 // a count that is off
+	}
+	if l.number >= 0 && (word < 0 || word == l.words || word == l.on && from.Field(l.number).Int() != 0) {
 		return Value{Name: name, N: from.Field(l.number).Int()}
 	}
 	return decode(name, firstWord+int64(word))

@@ -12,7 +12,7 @@ type times struct {
 	unit     engine.Tick // the largest power of 1,000 that divides ticks, ttls and periods: 1,000 for whole seconds in milliseconds
 	period   engine.Tick // the longest round of a retry or a renewal, with its messages
 	ttl      engine.Tick // the longest finite one
-	closed   engine.Tick // the longest lock-delay plus queue-grace
+	closed   engine.Tick // the longest sum of lock-delay, queue-grace, renew-deadline and deadlock-check
 	skew     engine.Tick // how far clock faults can postpone an expiry
 	stretch  engine.Tick // the factor by which a slow clock can lengthen a lease
 
@@ -37,7 +37,7 @@ func measure(p *engine.Program) times {
 	}
 	for lock := range int32(p.LockCount()) {
 		set := p.SettingsOf(lock)
-		t.closed = max(t.closed, set.LockDelay+set.QueueGrace)
+		t.closed = max(t.closed, set.LockDelay+set.QueueGrace+set.DeadlineAfter+set.DeadlockAfter)
 		t.callerTTL = t.callerTTL || set.Judge == engine.JudgeCallerTTL
 	}
 	return t
@@ -133,12 +133,16 @@ func waits(s *engine.Step) bool { return s.Retry > 0 || s.Wait }
 
 func periodOf(s *engine.Step) engine.Tick { return max(s.Retry, s.Look, s.Watchdog) }
 
-// ttlOf returns a step's ttl, or 0 if its lease never runs out.
+// ttlOf returns for how long servers or client can count on a step's lease, or 0 if it never runs out.
 func ttlOf(p *engine.Program, s *engine.Step) engine.Tick {
 	if s.TTL == engine.Forever || len(p.Locks) == 0 && !p.Settings.Leases {
 		return 0
 	}
-	return s.TTL
+	factor := max(p.Settings.TTLFactor, 1)
+	if p.Settings.Deadline == engine.DeadlineLate {
+		factor = max(factor, 2)
+	}
+	return product(s.TTL, engine.Tick(factor))
 }
 
 // delayOf returns how long one round of a step's requests can take.

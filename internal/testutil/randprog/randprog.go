@@ -30,6 +30,7 @@ const (
 	Sessions                      // locks that live as long as a session; not in All, since no search merges their states
 	Shares                        // locks with permits, and locks that are shared; not in All
 	Queues                        // locks with a queue, and clients that wait there; not in All
+	Policies                      // deadlines, counted re-entry and the other settings that no search merges; not in All
 
 	Basic Features = 0
 	All            = Messages | Faults | Clocks | Renewals | Guards | Settings
@@ -257,6 +258,15 @@ var weighted = []string{"servers", "quorum", "fencing", "fence-at", "leases", "h
 // settings gives every other setting of the language one of its values, the default in half of the programs. Each draws
 // from a source of its own, so a new setting changes nothing else in a program.
 func (g *gen) settings(s *engine.Settings) {
+	if !g.has(Policies) {
+		return
+	}
+	if g.one(3) {
+		s.Reentrant, s.Counted = true, true
+	}
+	if g.one(4) {
+		s.Handback = engine.HandbackEverywhere
+	}
 	for i, name := range dsl.SettingNames() {
 		if slices.Contains(weighted, name) {
 			continue
@@ -268,7 +278,7 @@ func (g *gen) settings(s *engine.Settings) {
 			v.Word, v.N = rule.Words[rng.IntN(len(rule.Words))], rng.Int64N(7)
 		}
 		if v.Word == "number" {
-			v.Word = ""
+			v.Word, v.N = "", max(v.N, min(rule.UpTo, 1))
 		}
 		compile.Set(s, v)
 	}
