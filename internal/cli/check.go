@@ -65,7 +65,7 @@ Exit code 2 if there are errors. Warnings alone end with 0.`,
 						sum.unclaimed = append(sum.unclaimed, s.name)
 					}
 				}
-				files = append(files, report.Checked{File: filepath.ToSlash(in.name), Diagnostics: a.takeFaults()})
+				files = append(files, report.Checked{File: filepath.ToSlash(in.name), Millis: s != nil && s.script.Millis, Diagnostics: a.takeFaults()})
 			}
 			if err := cmd.Context().Err(); err != nil {
 				return err // an interrupted check has not seen all

@@ -13,6 +13,7 @@ import (
 // Checked is a script after dlock check.
 type Checked struct {
 	File        string
+	Millis      bool
 	Diagnostics dsl.Diagnostics
 }
 
@@ -25,6 +26,7 @@ type jsonChecked struct {
 
 type jsonCheckedFile struct {
 	File        string             `json:"file"`
+	Unit        string             `json:"unit,omitempty"` // of all times; absent for ticks
 	Diagnostics []words.Diagnostic `json:"diagnostics"`
 }
 
@@ -32,7 +34,7 @@ type jsonCheckedFile struct {
 func CheckJSON(w io.Writer, files []Checked) error {
 	out := jsonChecked{Dlock: words.JsonVersion, Files: make([]jsonCheckedFile, len(files))}
 	for i, f := range files {
-		out.Files[i] = jsonCheckedFile{f.File, words.DiagnosticsJSON(f.Diagnostics)}
+		out.Files[i] = jsonCheckedFile{f.File, words.Unit{Millis: f.Millis}.Symbol(), words.DiagnosticsJSON(f.Diagnostics)}
 		for _, d := range f.Diagnostics {
 			if d.Severity == dsl.Error {
 				out.Errors++
@@ -47,6 +49,7 @@ func CheckJSON(w io.Writer, files []Checked) error {
 // Tested is a script after dlock test.
 type Tested struct {
 	File        string         `json:"file"`
+	Unit        string         `json:"unit,omitempty"` // of all times; absent for ticks
 	OK          bool           `json:"ok"`
 	Error       string         `json:"error"` // why it did not run to its end, "" if it did or if diagnostics say so
 	Golden      TestedGolden   `json:"golden"`

@@ -118,6 +118,13 @@ func (r *Result) compareLegacy(text []byte, now rendering) (m mismatch) {
 	if r.Golden.Outdated = true; bytes.Equal(text, now.text) {
 		return m
 	}
+	if now.trace.Millis { // units are newer than traces, so this trace was lost, and only the text can be compared
+		if t := golden.CompareText(text, now.text); t != nil {
+			m.differences = []trace.Difference{{Kind: goldenEdited, What: "the golden has no trace; restore it to compare results", Want: t.Want, Got: t.Got}}
+			m.diff = t.Diff
+		}
+		return m
+	}
 	var d *trace.Difference
 	if d, r.Flips = legacy.Compare(string(text), now.file, now.trace); d != nil {
 		m.differences, m.note = []trace.Difference{*d}, "the golden has no trace, so its results were read from its text"

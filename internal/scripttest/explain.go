@@ -30,6 +30,9 @@ func (r *Result) explain(m mismatch, now rendering) {
 	}
 	r.Golden.Difference = out
 	what := string(d.Kind) + ": " + d.What
+	if d.Kind == trace.Timing && now.trace.Millis {
+		what = "a time differs: " + d.What
+	}
 	r.Summary = cmp.Or(r.Summary, golden.Visible(what))
 	r.fail(Fails, "%s does not match its golden %s\n", golden.Visible(r.File), golden.Visible(r.Golden.File))
 	say := func(label, text string) {
@@ -59,7 +62,7 @@ func (r *Result) explain(m mismatch, now rendering) {
 func where(d *trace.Difference) string {
 	var parts []string
 	if e := d.Event; e != nil {
-		if parts = append(parts, fmt.Sprintf("tick %d, %s %s", e.Tick, e.Actor, e.Verb)); d.Got == "" {
+		if parts = append(parts, fmt.Sprintf("%s, %s %s", e.Instant(), e.Actor, e.Verb)); d.Got == "" {
 			parts[0] = "near " + parts[0]
 		}
 	}

@@ -94,6 +94,7 @@ func (r *Result) Test(ctx context.Context, script *dsl.Script, ds dsl.Diagnostic
 		}
 		return
 	}
+	r.Unit = words.Unit{Millis: script.Millis}.Symbol()
 	options := study.Options{Jobs: 1, Decide: true}
 	file, err := st.WithSource(text).Do(ctx, options)
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
+	"dlock/internal/source/duration"
 )
 
 // statement is an expect whose words are resolved to the engine's and the audit's.
@@ -217,21 +218,21 @@ func (j *judge) instead(c *statement, v compile.ClaimValues) string {
 	case dsl.ClaimFinal:
 		return "the final value is " + shown(j.text(j.rec.Final))
 	case dsl.ClaimValue:
-		return fmt.Sprintf("at %d the value is %s", v.At, shown(j.text(j.valueAt(v.At))))
+		return fmt.Sprintf("at %s the value is %s", j.time(v.At), shown(j.text(j.valueAt(v.At))))
 	case dsl.ClaimHolds:
-		return fmt.Sprintf("at %d %s", v.At, j.who("holds", "hold", func(client int32) bool { return j.holder(client, v.At) }))
+		return fmt.Sprintf("at %s %s", j.time(v.At), j.who("holds", "hold", func(client int32) bool { return j.holder(client, v.At) }))
 	case dsl.ClaimBelieves:
-		return fmt.Sprintf("at %d %s", v.At, j.who("believes", "believe", func(client int32) bool { return j.believer(client, v.At) }))
+		return fmt.Sprintf("at %s %s", j.time(v.At), j.who("believes", "believe", func(client int32) bool { return j.believer(client, v.At) }))
 	case dsl.ClaimOutcome:
 		return j.insteadOf(c, v.At)
 	case dsl.ClaimEver:
 		return name + " is never " + outcomePhrase(c.outcome)
 	case dsl.ClaimNever:
 		i := j.first(c.client, c.outcome, anyTick)
-		return fmt.Sprintf("%s is %s at %d", name, outcomePhrase(c.outcome), j.rec.Events[i].At.Tick)
+		return fmt.Sprintf("%s is %s at %s", name, outcomePhrase(c.outcome), j.time(j.rec.Events[i].At.Tick))
 	case dsl.ClaimBlocked:
 		if n := j.rep.Blocked[c.client]; n >= 0 {
-			return fmt.Sprintf("%s was blocked for %d", name, n)
+			return fmt.Sprintf("%s was blocked for %s", name, j.time(n))
 		}
 		if !j.asked(c.client) {
 			return name + " never asked"
@@ -248,7 +249,7 @@ func (j *judge) instead(c *statement, v compile.ClaimValues) string {
 	case dsl.ClaimWasted:
 		return fmt.Sprintf("there are %d", j.rep.Wasted)
 	case dsl.ClaimIdle:
-		return fmt.Sprintf("the lock was idle for %d", j.rep.Idle)
+		return fmt.Sprintf("the lock was idle for %s", j.time(j.rep.Idle))
 	case dsl.ClaimLaw:
 		return fmt.Sprintf("%s is %d", e.Law, j.rep.Counts[c.law])
 	default:
@@ -269,7 +270,7 @@ func (j *judge) insteadOf(c *statement, t engine.Tick) string {
 	for i := range j.rec.Events {
 		e := &j.rec.Events[i]
 		if e.Client == c.client && e.At.Tick == t && e.Outcome != engine.Done && e.Outcome != engine.Sent && !j.partOfAGrant(e) {
-			heard = append(heard, happened(name, e))
+			heard = append(heard, j.happened(name, e))
 		}
 	}
 	if len(heard) > 3 {
@@ -279,7 +280,7 @@ func (j *judge) insteadOf(c *statement, t engine.Tick) string {
 		return strings.Join(heard, ", ")
 	}
 	if i := j.first(c.client, c.outcome, anyTick); i != engine.None {
-		return fmt.Sprintf("%s is %s at %d", name, outcomePhrase(c.outcome), j.rec.Events[i].At.Tick)
+		return fmt.Sprintf("%s is %s at %s", name, outcomePhrase(c.outcome), j.time(j.rec.Events[i].At.Tick))
 	}
 	return fmt.Sprintf("%s is never %s", name, outcomePhrase(c.outcome))
 }
@@ -297,15 +298,17 @@ func (j *judge) partOfAGrant(e *engine.Event) bool {
 	return j.rec.Attempts[e.Index].Lock != last
 }
 
+func (j *judge) time(t engine.Tick) string { return duration.Format(t, j.rec.Program.Millis) }
+
 // happened says what came of a client's step.
-func happened(name string, e *engine.Event) string {
+func (j *judge) happened(name string, e *engine.Event) string {
 	switch e.Outcome {
 	case engine.Granted, engine.Denied, engine.Waiting:
-		return fmt.Sprintf("%s was %s at %d", name, e.Outcome, e.At.Tick)
+		return fmt.Sprintf("%s was %s at %s", name, e.Outcome, j.time(e.At.Tick))
 	case engine.Accepted, engine.Rejected, engine.Skipped, engine.HeardRead:
-		return fmt.Sprintf("%s's %s at %d was %s", name, e.Verb, e.At.Tick, e.Outcome)
+		return fmt.Sprintf("%s's %s at %s was %s", name, e.Verb, j.time(e.At.Tick), e.Outcome)
 	}
-	return fmt.Sprintf("%s's %s at %d: %s", name, e.Verb, e.At.Tick, e.Outcome)
+	return fmt.Sprintf("%s's %s at %s: %s", name, e.Verb, j.time(e.At.Tick), e.Outcome)
 }
 
 // outcomePhrase makes an outcome word fit behind "is".

@@ -16,6 +16,7 @@ import (
 type Explore struct {
 	Name     string
 	Line     int
+	Millis   bool // its file has units
 	Holes    []Hole
 	Ties     bool    // who goes first within a tick is part of a member
 	Settings []Value // those that are the same in all members
@@ -112,8 +113,8 @@ func (st *Study) sums(p *compile.Plan, ex *explorer, partOnly bool) *Explore {
 		t, _ = ex.known()
 	}
 	e := &Explore{
-		Beside: audit.Beside(p.Outline()),
-		Name:   p.Name, Line: p.Line, Holes: fam.Holes(), Ties: fam.Ties(), Members: new(big.Int), Clean: new(big.Int),
+		Beside: audit.Beside(p.Outline()), Millis: p.Outline().Millis,
+		Name: p.Name, Line: p.Line, Holes: fam.Holes(), Ties: fam.Ties(), Members: new(big.Int), Clean: new(big.Int),
 		Walked: t.walked, Counted: t.counted, Slices: fam.Slices(), Done: t.nDone, States: t.states, Branches: t.branches, Partial: len(ex.partial) > 0 && !partOnly,
 	}
 	switch e.Part = ex.part(); {

@@ -150,6 +150,7 @@ const MaxFailures = 5
 type Sweep struct {
 	Name    string
 	Line    int
+	Millis  bool // its file has units
 	Axes    []Axis
 	Clients []string // what the lists of a cell are ordered by
 	Cells   int64

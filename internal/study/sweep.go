@@ -35,7 +35,8 @@ type sweeper struct {
 // sweep computes every cell. Which worker does which cell changes nothing: counts add up in any order, and what names
 // cells goes by their numbers.
 func sweep(ctx context.Context, p *compile.Plan, o Options, keep bool, progress *progress) (*Sweep, error) {
-	s := &Sweep{Name: p.Name, Line: p.Line, Axes: axesOf(p), Clients: p.Clients(), Cells: p.Cells, Beside: audit.Beside(p.Outline())}
+	s := &Sweep{Name: p.Name, Line: p.Line, Axes: axesOf(p), Clients: p.Clients(), Cells: p.Cells, Beside: audit.Beside(p.Outline()),
+		Millis: p.Outline().Millis}
 	jobs := int64(max(o.Jobs, 1))
 	sw := &sweeper{plan: p, claims: statements(p), progress: progress, maxWork: o.MaxWork}
 	sw.said = noted(p, sw.claims, keep)

@@ -23,7 +23,7 @@ const (
 
 // Of returns the trace of a script's results, with one block for each item. The caller fills in Wording and Transcript.
 func Of(file *study.File) *Trace {
-	t := &Trace{}
+	t := &Trace{Millis: file.Script.Millis}
 	for _, it := range file.Items {
 		var b Block
 		switch {
@@ -134,7 +134,7 @@ func (b *Block) intervals(kind string, p *engine.Program, all []audit.Interval) 
 		if len(p.Locks) > 0 {
 			name += "/" + p.Locks[in.Lock].Name
 		}
-		spans[name] = append(spans[name], "["+ticks(in.Start)+","+ticks(in.End)+")")
+		spans[name] = append(spans[name], "["+ticks(p, in.Start)+","+ticks(p, in.End)+")")
 	}
 	for _, name := range slices.Sorted(maps.Keys(spans)) {
 		b.result(kind, name, Fields{{"in", abbreviate(strings.Join(spans[name], ""))}})

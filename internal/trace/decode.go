@@ -6,6 +6,7 @@ import (
 	"math"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // maxEvents bounds what repeat lines may expand to. The runs of one script reach their own limit first.
@@ -56,6 +57,10 @@ func (d *decoder) header(s *scanner) error {
 		return fmt.Errorf("%w: it has format %d, and this dlock reads up to format %d", ErrNewer, version, Version)
 	}
 	f := s.fields()
+	unit := f.Get("unit")
+	if d.trace.Millis = unit == "ms"; unit != "" && !d.trace.Millis {
+		return errors.New("line 1: expected unit=ms or no unit")
+	}
 	d.trace.Wording, d.trace.Transcript = int(s.number(f.Get("wording"))), f.Get("transcript")
 	if s.err != nil || s.rest != "" || d.trace.Transcript == "" {
 		return errors.New("line 1: expected wording=NUMBER and transcript=CHECKSUM")
@@ -82,7 +87,7 @@ func (d *decoder) line(s *scanner) {
 	case "with":
 		b.Setup = append(b.Setup, Fact{Kind: s.word(), Name: s.name(), Fields: s.fields()})
 	case "at":
-		e := Event{Tick: s.number(s.word()), Actor: s.word(), Verb: s.word(), Args: s.fields()}
+		e := Event{Tick: d.time(s, s.word()), Millis: d.trace.Millis, Actor: s.word(), Verb: s.word(), Args: s.fields()}
 		if s.skip(arrow + " ") {
 			e.Outcome, e.Details = s.word(), s.fields()
 		}
@@ -96,7 +101,7 @@ func (d *decoder) line(s *scanner) {
 
 func (d *decoder) repeat(s *scanner, b *Block) {
 	f := s.fields()
-	size, times, period := s.number(f.Get("last")), s.number(f.Get("times")), s.number(f.Get("every"))
+	size, times, period := s.number(f.Get("last")), s.number(f.Get("times")), d.time(s, f.Get("every"))
 	s.require(size > 0 && size <= int64(len(b.Events)), "repeat refers to events that are not there")
 	s.require(times <= d.room/max(size, 1), "too many events")
 	for n := size * times; n > 0 && s.err == nil; n-- {
@@ -106,6 +111,15 @@ func (d *decoder) repeat(s *scanner, b *Block) {
 		b.Events = append(b.Events, e)
 		d.room--
 	}
+}
+
+func (d *decoder) time(s *scanner, word string) int64 {
+	if !d.trace.Millis {
+		return s.number(word)
+	}
+	t, err := time.ParseDuration(word)
+	s.require(err == nil && t >= 0 && t%time.Millisecond == 0, "expected a duration in whole milliseconds")
+	return t.Milliseconds()
 }
 
 // scanner reads the words of one line and keeps the first error.

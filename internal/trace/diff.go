@@ -34,6 +34,12 @@ type Difference struct {
 // Diff compares the blocks of two traces and returns nil if they are equal. For the first block that differs it returns the first
 // difference in the events, the first in the setup and the first in the results, as far as there are any.
 func Diff(want, got *Trace) []Difference {
+	switch {
+	case got.Millis && !want.Millis:
+		return []Difference{{Kind: Timing, What: "the script has units now, and the golden has none"}}
+	case want.Millis && !got.Millis:
+		return []Difference{{Kind: Timing, What: "the golden has units, and the script has none now"}}
+	}
 	for i := range max(len(want.Blocks), len(got.Blocks)) {
 		if i >= len(want.Blocks) || i >= len(got.Blocks) || !want.Blocks[i].sameName(got.Blocks[i]) {
 			return []Difference{diffBlockLists(want.Blocks[i:], got.Blocks[i:])}

@@ -3,6 +3,8 @@ package trace
 import (
 	"fmt"
 	"slices"
+
+	"dlock/internal/source/duration"
 )
 
 // DiffEvents returns the first difference between two event lists, or nil if they are equal.
@@ -78,11 +80,11 @@ func surplus(e *Event, a, b []Event) bool {
 func describe(w, g *Event) (Kind, string) {
 	switch {
 	case w == nil:
-		return Extra, fmt.Sprintf("%s at tick %d was added", g.step(), g.Tick)
+		return Extra, fmt.Sprintf("%s at %s was added", g.step(), g.Instant())
 	case g == nil:
-		return Extra, fmt.Sprintf("%s at tick %d no longer happens", w.step(), w.Tick)
+		return Extra, fmt.Sprintf("%s at %s no longer happens", w.step(), w.Instant())
 	case w.Tick != g.Tick:
-		return Timing, fmt.Sprintf("%s is at tick %d in the golden, at tick %d now", w.step(), w.Tick, g.Tick)
+		return Timing, fmt.Sprintf("%s is at %s in the golden, at %s now", w.step(), w.Instant(), g.Instant())
 	case w.Outcome != g.Outcome:
 		return Outcome, fmt.Sprintf("%s in the golden, %s now", quote(w.Outcome), quote(g.Outcome))
 	case !w.sameStep(g):
@@ -98,4 +100,12 @@ func (e *Event) step() string {
 		return "the end of " + quote(e.Actor) + "'s " + e.Verb
 	}
 	return quote(e.Actor) + " " + quote(e.Verb)
+}
+
+// Instant returns the time of the event for a sentence: "tick 3" or "1.5s".
+func (e *Event) Instant() string {
+	if e.Millis {
+		return duration.Format(e.Tick, true)
+	}
+	return "tick " + decimal(e.Tick)
 }

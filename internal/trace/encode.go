@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"dlock/internal/source/duration"
 )
 
 const (
@@ -22,7 +24,11 @@ const (
 // Encode returns the trace as text, one event or fact a line.
 func (t *Trace) Encode() []byte {
 	var out bytes.Buffer
-	fmt.Fprintf(&out, "%s %d wording=%d transcript=%s\n", Magic, Version, t.Wording, quote(t.Transcript))
+	fmt.Fprintf(&out, "%s %d wording=%d transcript=%s", Magic, Version, t.Wording, quote(t.Transcript))
+	if t.Millis {
+		out.WriteString(" unit=ms")
+	}
+	out.WriteByte('\n')
 	for i := range t.Blocks {
 		b := &t.Blocks[i]
 		fmt.Fprintf(&out, "\n%s\n", b)
@@ -35,7 +41,7 @@ func (t *Trace) Encode() []byte {
 				fmt.Fprintf(&out, "  %s\n", &events[k])
 			}
 			if times > 0 {
-				fmt.Fprintf(&out, "  repeat last=%d times=%d every=%d\n", size, times, period)
+				fmt.Fprintf(&out, "  repeat last=%d times=%d every=%s\n", size, times, duration.Format(period, t.Millis))
 			}
 			events = events[size*(times+1):]
 		}
@@ -73,7 +79,7 @@ func (b *Block) String() string {
 
 // String returns the event's line.
 func (e *Event) String() string {
-	s := "at " + strconv.FormatInt(e.Tick, 10) + " " + quote(e.Actor) + " " + quote(e.Verb) + e.Args.encode()
+	s := "at " + duration.Format(e.Tick, e.Millis) + " " + quote(e.Actor) + " " + quote(e.Verb) + e.Args.encode()
 	if e.Outcome != "" || len(e.Details) > 0 {
 		s += " " + arrow + " " + quote(e.Outcome) + e.Details.encode()
 	}

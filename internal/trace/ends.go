@@ -61,7 +61,8 @@ func (r *recorder) ends() []Event {
 
 func (r *recorder) endEvent(end ending, at engine.Moment, line int32) Event {
 	p := r.Program
-	e := Event{Tick: int64(at.Tick), Actor: p.Clients[end.client], Verb: end.verb, Outcome: end.outcome, Line: int(p.Source(line).Line), Moment: at}
+	e := Event{Tick: int64(at.Tick), Actor: p.Clients[end.client], Verb: end.verb, Outcome: end.outcome, Line: int(p.Source(line).Line), Moment: at,
+		Millis: p.Millis}
 	if end.lock != engine.None && len(p.Locks) > 0 {
 		e.Args.text("of", p.Locks[end.lock].Name)
 	}

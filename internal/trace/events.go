@@ -2,11 +2,11 @@ package trace
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 
 	"dlock/engine"
+	"dlock/internal/source/duration"
 )
 
 // The verbs of events that no step causes directly.
@@ -58,7 +58,7 @@ func newRecorder(rec *engine.Record) *recorder {
 func (r *recorder) event(e *engine.Event) Event {
 	out := Event{
 		Tick: int64(e.At.Tick), Actor: r.actor(e), Verb: e.Verb.String(), Args: r.eventArgs(e), Outcome: e.Outcome.String(),
-		Line: int(r.Program.Source(e.Line).Line), Moment: e.At,
+		Line: int(r.Program.Source(e.Line).Line), Moment: e.At, Millis: r.Program.Millis,
 	}
 	f := &out.Details
 	if e.Verb != engine.Acquire || e.Outcome == engine.Granted { // otherwise it is that of an earlier grant
@@ -68,8 +68,8 @@ func (r *recorder) event(e *engine.Event) Event {
 	if e.Outcome == engine.Sent {
 		return out // a later event has the answer
 	}
-	f.text("sent", offset(e.Sent, e.At.Tick))
-	f.text("heard", offset(e.Heard, e.At.Tick))
+	f.text("sent", r.offset(e.Sent, e.At.Tick))
+	f.text("heard", r.offset(e.Heard, e.At.Tick))
 	if e.Index != engine.None {
 		r.answer(f, e)
 	}
@@ -167,12 +167,16 @@ func (r *recorder) value(v int32) string {
 }
 
 // offset formats t relative to now, so that the repetitions of an event are equal.
-func offset(t, now engine.Tick) string {
+func (r *recorder) offset(t, now engine.Tick) string {
 	switch t {
 	case now:
 		return ""
 	case engine.Forever:
 		return "never"
 	}
-	return fmt.Sprintf("%+d", t-now)
+	text := duration.Format(t-now, r.Program.Millis)
+	if t > now {
+		return "+" + text
+	}
+	return text
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"dlock/audit"
+	"dlock/engine"
+	"dlock/internal/source/duration"
 	"dlock/internal/study"
 )
 
@@ -48,9 +50,9 @@ func cellFields(s *study.Sweep, c *study.Cell, longest []int64) Fields {
 		case n < 0:
 			waits.text(key, "ungranted")
 		case n != longest[i]:
-			waits.text(key, decimal(n)+".."+decimal(longest[i]))
+			waits.text(key, duration.Format(n, s.Millis)+".."+duration.Format(longest[i], s.Millis))
 		default:
-			waits.number(key, n)
+			waits.time(key, engine.Tick(n), s.Millis)
 		}
 	}
 	// Clients are numbered by their first line in the script, which is no result.

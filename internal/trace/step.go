@@ -1,9 +1,8 @@
 package trace
 
 import (
-	"strconv"
-
 	"dlock/engine"
+	"dlock/internal/source/duration"
 	"dlock/internal/source/stepfield"
 	"dlock/internal/source/steptext"
 )
@@ -15,27 +14,27 @@ func stepArgs(p *engine.Program, s *engine.Step) Fields {
 	case engine.Acquire:
 		f = acquireArgs(p, s)
 	case engine.Connect:
-		f.text("ttl", ticks(s.TTL))
-		f.number("keepalive", int64(s.Watchdog))
+		f.text("ttl", ticks(p, s.TTL))
+		f.time("keepalive", s.Watchdog, p.Millis)
 	case engine.Renew:
-		f.text("ttl", ticks(s.TTL))
+		f.text("ttl", ticks(p, s.TTL))
 	case engine.Append, engine.Write, engine.Do:
 		f.text("text", abbreviate(p.TextOf(s)))
 		f.text("if", [...]string{"", "checked", "valid"}[s.If])
 		for _, guard := range s.Guards.Words() {
 			if guard == engine.GuardBefore.String() {
-				guard += " " + when(s.Before, s.BeforePlus)
+				guard += " " + when(p, s.Before, s.BeforePlus)
 			}
 			f.text("guard", guard)
 		}
 	case engine.Pause:
 		if s.PauseFor >= 0 {
-			f.text("for", ticks(s.PauseFor))
+			f.text("for", ticks(p, s.PauseFor))
 		} else {
-			f.text("until", when(s.PauseUntil, s.UntilPlus))
+			f.text("until", when(p, s.PauseUntil, s.UntilPlus))
 		}
 	case engine.ClientClock, engine.ServerClock:
-		f.number("by", int64(s.ClockBy))
+		f.time("by", s.ClockBy, p.Millis)
 		f.flag("stop", s.ClockStop)
 		if s.ClockRate != (engine.Rate{}) {
 			f.text("rate", s.ClockRate.String())
@@ -45,7 +44,7 @@ func stepArgs(p *engine.Program, s *engine.Step) Fields {
 		f.flag("resource", s.Resource)
 	}
 	if s.Verb != engine.Acquire { // stored traces have those of an acquire before its retry
-		f.options(s)
+		f.options(p, s)
 	}
 	f.flag("recreate", s.Recreate)
 	f.flag("frozen", s.Frozen)
@@ -57,7 +56,7 @@ func stepArgs(p *engine.Program, s *engine.Step) Fields {
 		f = append(f, messageArg(p, m))
 	}
 	if s.Repeat == engine.Every {
-		f.number("every", int64(s.K))
+		f.time("every", s.K, p.Millis)
 	}
 	return f
 }
@@ -68,7 +67,7 @@ func acquireArgs(p *engine.Program, s *engine.Step) Fields {
 		f.text("also", p.Locks[lock].Name)
 	}
 	if !s.InSession {
-		f.text("ttl", ticks(s.TTL))
+		f.text("ttl", ticks(p, s.TTL))
 	}
 	f.text("on", serversOf(p, s.Servers))
 	if s.Quorum == engine.Answered {
@@ -79,20 +78,20 @@ func acquireArgs(p *engine.Program, s *engine.Step) Fields {
 	f.flag("shared", s.Shared)
 	f.flag("steal", s.Steal)
 	f.flag("afresh", s.Afresh)
-	f.options(s)
-	f.number("retry", int64(s.Retry))
+	f.options(p, s)
+	f.time("retry", s.Retry, p.Millis)
 	f.flag("wait", s.Wait)
 	if (s.Wait || s.Retry > 0) && s.RetryUntil != engine.Forever {
-		f.text("until", when(s.RetryUntil, s.RetryPlus))
+		f.text("until", when(p, s.RetryUntil, s.RetryPlus))
 	}
-	f.number("look", int64(s.Look))
-	f.number("watchdog", int64(s.Watchdog))
+	f.time("look", s.Look, p.Millis)
+	f.time("watchdog", s.Watchdog, p.Millis)
 	return f
 }
 
-func (f *Fields) options(s *engine.Step) {
+func (f *Fields) options(p *engine.Program, s *engine.Step) {
 	for k := range stepfield.Options(s) {
-		f.number(k.Field().Option, int64(k.Get(s)))
+		f.time(k.Field().Option, k.Get(s), p.Millis && k.IsTime())
 	}
 }
 
@@ -101,7 +100,7 @@ func messageArg(p *engine.Program, m engine.Message) Field {
 	if m.Reply {
 		key, lost, preposition = "reply", "lost", " from "
 	}
-	value := when(m.At, m.Plus)
+	value := when(p, m.At, m.Plus)
 	if m.Lost {
 		value = lost
 	}
@@ -111,18 +110,18 @@ func messageArg(p *engine.Program, m engine.Message) Field {
 	return Field{key, value}
 }
 
-func ticks(t engine.Tick) string {
+func ticks(p *engine.Program, t engine.Tick) string {
 	if t == engine.Forever {
 		return "none"
 	}
-	return strconv.FormatInt(int64(t), 10)
+	return duration.Format(t, p.Millis)
 }
 
-func when(t engine.Tick, relative bool) string {
+func when(p *engine.Program, t engine.Tick, relative bool) string {
 	if relative {
-		return "+" + ticks(t)
+		return "+" + ticks(p, t)
 	}
-	return ticks(t)
+	return ticks(p, t)
 }
 
 func serversOf(p *engine.Program, s engine.Span) string { return serverList(p.ServerIDs[s.Lo:s.Hi]) }

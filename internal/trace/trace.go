@@ -11,12 +11,14 @@ import (
 	"strconv"
 
 	"dlock/engine"
+	"dlock/internal/source/duration"
 )
 
 // Trace is the record of one script.
 type Trace struct {
 	Wording    int    // the wording version of the transcript that was recorded with it
 	Transcript string // the Digest of that transcript
+	Millis     bool   // the script has units, and times are written as durations
 	Blocks     []Block
 }
 
@@ -33,6 +35,7 @@ type Block struct {
 // Event is a step with its outcome, or the end of a lease, a session or a queue entry.
 type Event struct {
 	Tick    int64
+	Millis  bool   // as in Trace
 	Actor   string // a client, servers such as "s1..s3", or "resource"
 	Verb    string
 	Args    Fields
@@ -77,6 +80,12 @@ func (f *Fields) text(key, value string) {
 func (f *Fields) number(key string, n int64) {
 	if n != 0 {
 		f.text(key, strconv.FormatInt(n, 10))
+	}
+}
+
+func (f *Fields) time(key string, t engine.Tick, millis bool) {
+	if t != 0 {
+		f.text(key, duration.Format(t, millis))
 	}
 }
 

@@ -1,5 +1,6 @@
 // Predict mode: the page stops before a step that decides something, and asks what will happen.
 import {make} from './parts.js';
+import {instant} from './time.js';
 
 /** The questions of one run and the answers so far. */
 export class Quiz {
@@ -45,7 +46,7 @@ export class Quiz {
     look.addEventListener('click', () => this.answer(at, -1));
     choices.append(look);
     return make('div', {class: 'question', role: 'group', 'aria-label': 'question'},
-      make('p', {}, make('span', {class: 'when'}, `tick ${step.t}`), ' ', make('strong', {}, step.ask.text)), choices);
+      make('p', {}, make('span', {class: 'when'}, instant(step.t, this.run.unit)), ' ', make('strong', {}, step.ask.text)), choices);
   }
 
   told(ask, choice) {

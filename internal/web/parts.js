@@ -1,5 +1,6 @@
 // The parts of the page that show one step of a run: the picture, the state, the source.
 import {lastUpTo} from './moments.js';
+import {timeText} from './time.js';
 
 /**
  * Makes an element. Strings among its children become text, never markup.
@@ -87,11 +88,13 @@ export class Picture {
     }
     for (const e of this.element.querySelectorAll('[data-t]')) e.setAttribute('visibility', hidden && Number(e.getAttribute('data-t')) > until ? 'hidden' : 'visible');
     const {scale} = shown;
-    const middle = (along(scale, tick, 0, 1) + along(scale, tick + 1, 0, 1)) / 2, right = along(scale, until + 1, 0, 1);
+    const middle = (along(scale, tick, 0, 1) + along(scale, tick + 1, 0, 1)) / 2, {unit} = this.run;
+    // A millisecond is narrower than a mark, which the veil must not cut in half.
+    const right = along(scale, until + 1, 0, 1) + (unit ? until < tick ? -9 : 9 : 0);
     const [top, bottom] = shown.lanes;
     set(this.veil, {x: right, y: top - 22, width: Math.max(0, this.size.width - right), height: bottom - top + 22, class: hidden ? 'veil hidden' : 'veil'});
     set(this.line, {x1: right, x2: right, y1: top - 4, y2: bottom});
-    const text = String(tick), wide = 12 + 7.5 * text.length;
+    const text = timeText(tick, unit), wide = 12 + 7.5 * text.length;
     set(this.cap, {x: middle - wide / 2, y: top - 21, width: wide});
     set(this.label, {x: middle, y: top - 8});
     this.label.textContent = text;

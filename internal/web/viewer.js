@@ -3,12 +3,13 @@ import {Quiz} from './ask.js';
 import {drawMap} from './maps.js';
 import {lastUpTo, momentsOf} from './moments.js';
 import {Picture, Source, State, draw, make, patterns, worded} from './parts.js';
+import {instant} from './time.js';
 
 const keys = [
   ['→  space  enter  n', 'the next step'],
   ['←  shift+space  p', 'the step before'],
   ['Home  End', 'the first step, the last step'],
-  ['g', 'go to a tick'],
+  ['g', 'go to a time'],
   ['1 … 9', 'answer a question'],
   ['?', 'this help'],
 ];
@@ -63,6 +64,7 @@ class Viewer {
     const {t} = this.moments[this.at] ?? {t: 0};
     const names = this.runs.map((run) => run.name).filter((name) => data.runs.some((run) => run.name === name));
     this.data = data;
+    this.jump = this.jumpDialog(); // the unit may have changed
     if (names.length === 0) this.open();
     else this.choose(names, (m) => m.t >= t);
   }
@@ -226,7 +228,7 @@ class Viewer {
     if (line) this.source?.show(line);
     quiz?.show(at);
     for (const e of this.told) e.hidden = open;
-    const place = `step ${at + 1} of ${moments.length}, tick ${t}`;
+    const place = `step ${at + 1} of ${moments.length}, ${instant(t, runs[0].unit)}`;
     this.slider.value = String(at + 1);
     this.slider.setAttribute('aria-valuetext', place);
     this.place.textContent = place;
@@ -235,9 +237,11 @@ class Viewer {
 
   sentence(run, at, t) {
     const step = run.steps[at], left = at === run.steps.length - 1 && run.left;
-    if (!step || step.t !== t) return make('p', {class: 'calm'}, step ? 'Nothing happens here at this tick.' : 'Nothing has happened yet.');
+    if (!step || step.t !== t) return make('p', {class: 'calm'}, step ? 'Nothing happens here at this time.' : 'Nothing has happened yet.');
+    let when = instant(step.t, run.unit);
+    if (step.to && !this.quiz?.open()) when = run.unit ? `${when} to ${instant(step.to, run.unit)}` : `ticks ${step.t} to ${step.to}`;
     const what = [make('strong', {}, step.who), ` ${step.what} `, ...(step.outcome ? [make('strong', {class: 'outcome ' + (step.tone ?? '')}, step.outcome)] : [])];
-    return make('div', {}, make('p', {}, make('span', {class: 'when'}, step.to && !this.quiz?.open() ? `ticks ${step.t} to ${step.to}` : `tick ${step.t}`), ' ', ...what), make('p', {class: 'why'}, ...worded(step.why ?? '')),
+    return make('div', {}, make('p', {}, make('span', {class: 'when'}, when), ' ', ...what), make('p', {class: 'why'}, ...worded(step.why ?? '')),
       ...(left ? [make('p', {class: 'calm'}, `${left} more events follow. A page has no room for them.`)] : []));
   }
 
@@ -279,13 +283,14 @@ class Viewer {
   }
 
   jumpDialog() {
-    const input = /** @type {HTMLInputElement} */ (make('input', {type: 'number', min: 0, required: true}));
-    const form = make('form', {method: 'dialog'}, make('label', {}, 'Go to tick ', input), make('button', {}, 'Go'));
-    const dialog = /** @type {HTMLDialogElement} */ (make('dialog', {'aria-label': 'go to a tick'}, form));
+    const {unit} = this.data;
+    const input = /** @type {HTMLInputElement} */ (make('input', {type: 'number', min: 0, step: unit && 'any', required: true}));
+    const form = make('form', {method: 'dialog'}, make('label', {}, unit ? 'Go to second ' : 'Go to tick ', input), make('button', {}, 'Go'));
+    const dialog = /** @type {HTMLDialogElement} */ (make('dialog', {'aria-label': 'go to a time'}, form));
     form.addEventListener('submit', (event) => {
       event.preventDefault();
       dialog.close();
-      this.toTick(Number(input.value));
+      this.toTick(Math.round(Number(input.value) * (unit ? 1e3 : 1)));
     });
     return dialog;
   }

@@ -12,7 +12,7 @@ import (
 var assets embed.FS
 
 // The viewer's modules, each behind those that it imports.
-var modules = []string{"moments.js", "parts.js", "ask.js", "maps.js", "viewer.js"}
+var modules = []string{"time.js", "moments.js", "parts.js", "ask.js", "maps.js", "viewer.js"}
 
 // replaced replaces what a regular expression finds. It is built here and not at the start, which every command would wait for.
 func replaced(text, found, by string) string {
@@ -38,12 +38,12 @@ const remarks = `(?m)/\*[^*]*(\*+[^*/][^*]*)*\*+/ ?|^[ \t]*//.*|[ \t]+// .*$`
 // lean takes the remarks and the spaces out of a script, and the ends of lines where a statement goes on or has its semicolon.
 func lean(script string) string {
 	lines := replaced(replaced(script, remarks, ""), `\n\s+`, "\n")
-	return replaced(replaced(lines, "('[^'\n]*'|`[^`]*`)| *([=,;:?{}()<>|&+]+) *", "$1$2"), `([{(,;])\n`, "$1")
+	return replaced(replaced(lines, "('[^'\n]*'|`[^`]*`)| *([=,;:?{}()<>|&+*%!]+) *", "$1$2"), `;?\n(})|([{(,;])\n`, "$1$2")
 }
 
 // sheet takes the remarks and the spaces out of a style sheet.
 func sheet(style string) string {
-	return replaced(replaced(style, remarks, ""), `\s*([{};,])\s*|(:) `, "$1$2")
+	return replaced(replaced(style, remarks, ""), `;\s*(})\s*|\s*([{};,])\s*|(:) `, "$1$2$3")
 }
 
 func asset(name string) string {

@@ -8,8 +8,10 @@ import (
 	"sort"
 	"strings"
 
+	"dlock/engine"
 	"dlock/internal/report"
 	"dlock/internal/report/page"
+	"dlock/internal/report/words"
 	"dlock/internal/share/link"
 )
 
@@ -127,7 +129,7 @@ func (r *Results) moment(site, name string, p *point) page.Span {
 	}
 	to, says := link.Link{Text: r.Files[i].Source, Tick: link.NoTick, Run: p.run}, "open the file"
 	if p.tick != nil {
-		to.Tick, says = *p.tick, fmt.Sprintf("open at tick %d", *p.tick)
+		to.Tick, says = *p.tick, "open at "+words.UnitNamed(r.Files[i].Unit).Instant(engine.Tick(*p.tick))
 	}
 	if address := site + to.String(); len(address) <= maxLink {
 		return page.Link(says, address)

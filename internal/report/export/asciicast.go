@@ -52,7 +52,7 @@ func Asciicast(w io.Writer, title string, r *study.Run) error {
 	for i, row := range rows {
 		if i < len(told) && told[i].From != at {
 			if at >= 0 {
-				c.mark("tick " + words.Tick(at))
+				c.mark(t.Instant(at))
 			}
 			at = told[i].From
 			c.second++
@@ -60,7 +60,7 @@ func Asciicast(w io.Writer, title string, r *study.Run) error {
 		c.show(row)
 	}
 	if at >= 0 {
-		c.mark("tick " + words.Tick(at))
+		c.mark(t.Instant(at))
 	}
 	c.second++
 	c.show(end)

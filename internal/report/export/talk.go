@@ -27,6 +27,7 @@ type talk struct {
 // line is a line of the transcript between hosts.
 type line struct {
 	run.Happening
+	unit  words.Unit
 	from  string // who acts, or whom it befalls
 	to    string // who is asked; "" if nobody is
 	began int    // the line that tells the request of this answer; -1 if this one does
@@ -44,7 +45,7 @@ func talkOf(title string, r *study.Run) *talk {
 	}
 	began := map[request]int{}
 	for i, h := range told {
-		l := line{Happening: h, from: lockHost, began: -1}
+		l := line{Happening: h, unit: t.Unit, from: lockHost, began: -1}
 		if e := h.Event; e != nil {
 			resource := resourceHost(h.By)
 			switch {
@@ -103,7 +104,7 @@ func (l *line) ask() string {
 	if l.from == lockHost && l.Who != "" { // servers, of which not all may be meant
 		what = l.Who + " " + what
 	}
-	return words.Stretch(l.From, l.To) + ": " + what
+	return l.unit.Stretch(l.From, l.To) + ": " + what
 }
 
 func (l *line) answer() string { return words.Join([]string{l.Outcome, l.Why}, ": ") }

@@ -57,7 +57,7 @@ func borderKey(e *study.Explore) string {
 	}
 	s := ", . for none"
 	if some {
-		s += "; ~ means in some orders within a tick"
+		s += "; ~ means in some orders within a " + tickWord(e)
 	}
 	if left {
 		s += "; blank where there is no member"

@@ -86,7 +86,7 @@ func ExploreChart(e *study.Explore) *Chart {
 				c.add(sign, "", "there is no such member", false)
 			default:
 				law := slices.IndexFunc(c.Key, func(k Key) bool { return "~"+k.Sign == sign || k.Sign == sign })
-				c.add(sign, c.Key[law].Law, "in some orders within a tick", harm)
+				c.add(sign, c.Key[law].Law, "in some orders within a "+tickWord(e), harm)
 			}
 		}
 	}

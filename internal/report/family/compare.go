@@ -51,13 +51,14 @@ func comparison(runs []*study.Run, labels []string, o words.Options) *page.Page 
 		p.Para(page.Say("The same in all runs: " + same + "."))
 	}
 	p.Para(lockHistory(runs, names)...)
+	u := words.UnitOf(runs[0].Record.Program)
 	lines, cut := align(runs)
 	different := slices.DeleteFunc(slices.Clone(lines), func(c compared) bool { return c.same() })
 	p.Section(page.Bold.Say("What differs"))
-	rows := differences(runs, different)
+	rows := differences(u, runs, different)
 	if len(rows) == 0 {
 		var more int
-		rows, more = untold(runs)
+		rows, more = untold(u, runs)
 		if len(rows) == 0 {
 			p.Para(page.Say("Nothing: the runs are the same, line by line."))
 			return p
@@ -65,9 +66,9 @@ func comparison(runs []*study.Run, labels []string, o words.Options) *page.Page 
 		p.Para(page.Say("The events are the same, but the lock's leases or votes differ" + unlisted(more) + ":"))
 	}
 	if side := (o.Room() - factWidth(rows) - page.Gap*len(runs)) / len(runs); side >= minSide {
-		sideBySide(p, rows, names, side)
+		sideBySide(u, p, rows, names, side)
 	} else {
-		oneBelowTheOther(p, rows, names)
+		oneBelowTheOther(u, p, rows, names)
 	}
 	if cut {
 		p.Para(page.Say("Only the first " + words.Number(run.MaxLines) + " lines of each run are compared."))
@@ -93,13 +94,13 @@ func factWidth(facts []fact) int {
 	return tick + who + min(what, page.Widest) + 2*page.Gap
 }
 
-func differences(runs []*study.Run, lines []compared) []fact {
+func differences(u words.Unit, runs []*study.Run, lines []compared) []fact {
 	var facts []fact
 	for _, c := range lines {
-		f := fact{tick: words.Stretch(c.From, c.To), who: page.Safe(c.Who), what: page.Safe(c.What)}
+		f := fact{tick: u.Stretch(c.From, c.To), who: page.Safe(c.Who), what: page.Safe(c.What)}
 		apart := slices.ContainsFunc(c.in, func(h *run.Happening) bool { return h != nil && h.To != c.To })
 		if apart {
-			f.tick = words.Number(c.From)
+			f.tick = u.Tick(c.From)
 		}
 		for _, h := range c.in {
 			if h == nil {
@@ -108,7 +109,7 @@ func differences(runs []*study.Run, lines []compared) []fact {
 			}
 			cell := page.Cell{h.Tone.Say(h.Outcome)}
 			if apart && h.To != h.From {
-				cell = page.Cell{page.Say(words.Stretch(h.From, h.To) + " "), h.Tone.Say(h.Outcome)}
+				cell = page.Cell{page.Say(u.Stretch(h.From, h.To) + " "), h.Tone.Say(h.Outcome)}
 			}
 			if h.Why != "" {
 				cell = append(cell, page.Say("  "+h.Why))
@@ -136,7 +137,7 @@ func differences(runs []*study.Run, lines []compared) []fact {
 
 // untold tells how the lock's history differs if every event is the same: by its leases (a denied attempt may have another
 // token), or only by the record of votes.
-func untold(runs []*study.Run) (facts []fact, more int) {
+func untold(u words.Unit, runs []*study.Run) (facts []fact, more int) {
 	most, votes := 0, false
 	for _, r := range runs[1:] {
 		d := study.Diff(runs[0], r)
@@ -154,9 +155,9 @@ func untold(runs []*study.Run) (facts []fact, more int) {
 				continue
 			}
 			l := &r.Record.Leases[i]
-			lives := "token " + words.Number(l.Token) + ", " + words.Interval(l.Start.Tick, l.End.Tick) + " on " + words.ServerList([]int32{l.Server})
+			lives := "token " + words.Number(l.Token) + ", " + u.Interval(l.Start.Tick, l.End.Tick) + " on " + words.ServerList([]int32{l.Server})
 			if f.who == "" {
-				f.tick, f.who, f.what = words.Number(l.Start.Tick), page.Safe(r.Record.Program.Clients[l.Client]), "lease"
+				f.tick, f.who, f.what = u.Tick(l.Start.Tick), page.Safe(r.Record.Program.Clients[l.Client]), "lease"
 			}
 			f.in, told[lives] = append(f.in, page.Cell{page.Say(lives)}), true
 		}
@@ -212,16 +213,16 @@ func brokenCell(counts *[audit.NumLaws]int64) page.Cell {
 	return page.Cell{page.Say(strings.Join(parts, ", "))}
 }
 
-func sideBySide(p *page.Page, facts []fact, names []string, side int) {
-	g := p.Table(append([]string{">tick", "who", "what"}, names...)...)
+func sideBySide(u words.Unit, p *page.Page, facts []fact, names []string, side int) {
+	g := p.Table(append([]string{">" + u.TimeWord(), "who", "what"}, names...)...)
 	g.Most = max(side, minSide)
 	for _, f := range facts {
 		g.Cells(append([]page.Cell{{page.Say(f.tick)}, {page.Say(f.who)}, {page.Say(f.what)}}, f.in...)...)
 	}
 }
 
-func oneBelowTheOther(p *page.Page, facts []fact, names []string) {
-	g := p.Table(">tick", "who", "what", "in", "")
+func oneBelowTheOther(u words.Unit, p *page.Page, facts []fact, names []string) {
+	g := p.Table(">"+u.TimeWord(), "who", "what", "in", "")
 	for _, f := range facts {
 		for i, c := range f.in {
 			row := []page.Cell{{}, {}, {}, {page.Say(names[i])}, c}
@@ -266,7 +267,7 @@ func lockHistory(runs []*study.Run, names []string) []page.Span {
 	}
 	return []page.Span{page.Say("The lock's history is "), page.Bold.Say("identical"), page.Say(": " + words.Count(len(rec.Attempts), "attempt") + ", " +
 		words.Votes(int32(yes), int32(len(rec.Votes))) + ", " + words.Count(len(rec.Leases), "lease") + ", " + words.Count(len(rec.Grants), "grant") +
-		", with the same ticks and tokens.")}
+		", with the same " + words.UnitOf(rec.Program).TimeWord() + "s and tokens.")}
 }
 
 func sameFinal(runs []*study.Run) bool {

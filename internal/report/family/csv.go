@@ -69,7 +69,7 @@ func csvHead(s *study.Sweep) []string {
 func csvRow(file string, s *study.Sweep, c *study.Cell) []string {
 	row := []string{file, s.Name}
 	for a := range s.Axes {
-		row = append(row, cellValue(c.At, a))
+		row = append(row, csvValue(c.At, a))
 	}
 	row = append(row, words.Plain(c.Final))
 	for _, l := range words.Laws(s.Beside...) {
@@ -83,4 +83,12 @@ func csvRow(file string, s *study.Sweep, c *study.Cell) []string {
 		row = append(row, blocked)
 	}
 	return append(row, strconv.FormatBool(c.OK))
+}
+
+// csvValue keeps a duration numeric, in milliseconds, so that a spreadsheet can compute with it.
+func csvValue(at []study.Value, axis int) string {
+	if axis < len(at) && at[axis].Word == "" && !at[axis].Str {
+		return words.Number(at[axis].N)
+	}
+	return cellValue(at, axis)
 }

@@ -250,3 +250,8 @@ func choicesText(e *study.Explore, choices []study.Value) string {
 	}
 	return strings.Join(parts, ", ")
 }
+
+func unitOf(e *study.Explore) words.Unit { return words.Unit{Millis: e.Millis} }
+
+// tickWord names the time within which events tie.
+func tickWord(e *study.Explore) string { return unitOf(e).Either("tick", "millisecond") }

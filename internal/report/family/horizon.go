@@ -12,7 +12,7 @@ func cutCell(s *study.Sweep) string {
 	if s.Cut == nil {
 		return ""
 	}
-	return "The horizon decides a result, first in the cell " + words.CellName(s.Cut.At) + ". " + run.Cutoff(s.Cut.Cutoff, s.Clients, words.Unit{})
+	return "The horizon decides a result, first in the cell " + words.CellName(s.Cut.At) + ". " + run.Cutoff(s.Cut.Cutoff, s.Clients, words.Unit{Millis: s.Millis})
 }
 
 // shortHorizon warns of a horizon that may decide the results of a family; "" if it does not.
@@ -21,8 +21,8 @@ func shortHorizon(e *study.Explore) string {
 	if h == nil {
 		return ""
 	}
-	return "`horizon " + words.Tick(h.At) + "` may cut members short: later retries and renewals were not explored. `horizon " +
-		words.Tick(h.Enough) + "` leaves every client time for its turn."
+	return "`horizon " + unitOf(e).Tick(h.At) + "` may cut members short: later retries and renewals were not explored. `horizon " +
+		unitOf(e).Tick(h.Enough) + "` leaves every client time for its turn."
 }
 
 func horizonNote(p *page.Page, text string) {

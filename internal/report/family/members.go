@@ -22,7 +22,7 @@ func holesTable(p *page.Page, e *study.Explore) {
 		g.Row(page.Say(h.Name), page.Say(words.Grouped(len(h.Values))), page.Say(holeValues(h)))
 	}
 	if e.Ties {
-		g.Row(page.Say("ties"), page.Say(""), page.Say("who goes first, at every tick in which several act"))
+		g.Row(page.Say("ties"), page.Say(""), page.Say("who goes first, at every "+tickWord(e)+" in which several act"))
 	}
 }
 
@@ -106,7 +106,7 @@ func memberIs(e *study.Explore) string {
 		chosen = append(chosen, "whether "+words.List(lines, "and")+words.Plural(len(lines), " is", " are")+" there")
 	}
 	if e.Ties {
-		chosen = append(chosen, "the order within each tick")
+		chosen = append(chosen, "the order within each "+tickWord(e))
 	}
 	if len(chosen) == 0 {
 		return ""
@@ -118,7 +118,7 @@ func memberIs(e *study.Explore) string {
 	if e.Walked {
 		return is + ". Each one was run."
 	}
-	return is + ". Members that are equal from some tick on were counted together."
+	return is + ". Members that are equal from some " + unitOf(e).TimeWord() + " on were counted together."
 }
 
 // maxHoleValues is how many bytes the values of a hole may take in a sentence.

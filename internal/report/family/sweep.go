@@ -213,7 +213,7 @@ func cellTable(p *page.Page, script *dsl.Script, s *study.Sweep, o words.Options
 	broken, blocked := brokenLaws(s), waiters(script, s)
 	rows := cellRows(script, s, broken, blocked)
 	if !o.Full {
-		rows = foldRows(rows, s.Axes[0].Values, 2+len(broken))
+		rows = foldRows(rows, s, 2+len(broken))
 	}
 	widestOf := func(column int, head string) int {
 		n := page.Width(head)

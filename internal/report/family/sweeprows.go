@@ -5,6 +5,7 @@ import (
 
 	"dlock/audit"
 	"dlock/dsl"
+	"dlock/engine"
 	"dlock/internal/report/page"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
@@ -54,7 +55,7 @@ func cellRows(script *dsl.Script, s *study.Sweep, broken []audit.Law, blocked []
 				r.cells = append(r.cells, page.Say(neverGranted(script, s.Clients[b], &c.Cell)))
 			default:
 				least, most = c.Blocked[b], c.Most[b]
-				r.cells = append(r.cells, page.Say(waitText(least, most)))
+				r.cells = append(r.cells, page.Say(waitText(s, least, most)))
 			}
 			r.waits = append(r.waits, [2]int64{least, most})
 		}
@@ -66,12 +67,12 @@ func cellRows(script *dsl.Script, s *study.Sweep, broken []audit.Law, blocked []
 
 // foldRows makes one row of neighbouring rows that say the same. If that leaves too many, how long clients wait may differ: it differs
 // most, and matters least for the answer.
-func foldRows(rows []sweepRow, values []study.Value, firstWait int) []sweepRow {
-	exact := mergeRows(rows, values, firstWait, func(a, b *sweepRow) bool { return slices.Equal(a.cells[1:], b.cells[1:]) })
+func foldRows(rows []sweepRow, s *study.Sweep, firstWait int) []sweepRow {
+	exact := mergeRows(rows, s, firstWait, func(a, b *sweepRow) bool { return slices.Equal(a.cells[1:], b.cells[1:]) })
 	if len(exact) <= shortRows {
 		return exact
 	}
-	return mergeRows(rows, values, firstWait, func(a, b *sweepRow) bool {
+	return mergeRows(rows, s, firstWait, func(a, b *sweepRow) bool {
 		for i := range a.cells[1:] {
 			k := i + 1 - firstWait
 			if k >= 0 && k < len(a.waits) && a.waits[k][0] >= 0 && b.waits[k][0] >= 0 {
@@ -86,14 +87,11 @@ func foldRows(rows []sweepRow, values []study.Value, firstWait int) []sweepRow {
 }
 
 // waitText says how long a client waits in some cells.
-func waitText(least, most int64) string {
-	if least == most {
-		return words.Number(least)
-	}
-	return words.Number(least) + ".." + words.Number(most)
+func waitText(s *study.Sweep, least, most int64) string {
+	return words.Unit{Millis: s.Millis}.Stretch(engine.Tick(least), engine.Tick(most))
 }
 
-func mergeRows(rows []sweepRow, values []study.Value, firstWait int, same func(a, b *sweepRow) bool) []sweepRow {
+func mergeRows(rows []sweepRow, s *study.Sweep, firstWait int, same func(a, b *sweepRow) bool) []sweepRow {
 	var out []sweepRow
 	for _, r := range rows {
 		if len(out) == 0 || !same(&out[len(out)-1], &r) {
@@ -103,11 +101,11 @@ func mergeRows(rows []sweepRow, values []study.Value, firstWait int, same func(a
 		}
 		last := &out[len(out)-1]
 		last.to = r.to
-		last.cells[0] = page.Say(stretchOf(values[last.from:last.to]))
+		last.cells[0] = page.Say(stretchOf(s.Axes[0].Values[last.from:last.to]))
 		for k, w := range r.waits {
 			least, most := min(last.waits[k][0], w[0]), max(last.waits[k][1], w[1])
 			if last.waits[k] = [2]int64{least, most}; least >= 0 {
-				last.cells[firstWait+k] = page.Say(waitText(least, most))
+				last.cells[firstWait+k] = page.Say(waitText(s, least, most))
 			}
 		}
 	}

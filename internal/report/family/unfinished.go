@@ -3,6 +3,7 @@ package family
 import (
 	"fmt"
 
+	"dlock/internal/report/words"
 	"dlock/internal/study"
 )
 
@@ -10,7 +11,7 @@ import (
 func Unfinished(it study.Item) string {
 	switch {
 	case it.Run != nil:
-		return fmt.Sprintf("a limit was reached at tick %d; what comes after is not known", it.Run.Record.Last)
+		return fmt.Sprintf("a limit was reached at %s; what comes after is not known", words.UnitOf(it.Run.Record.Program).Instant(it.Run.Record.Last))
 	case it.Sweep != nil:
 		return fmt.Sprintf("a limit was reached in %d of %d cells; what comes after is not known", it.Sweep.Limited, it.Sweep.Cells)
 	}

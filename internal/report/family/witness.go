@@ -52,7 +52,7 @@ func witness(p *page.Page, e *study.Explore, w *study.Witness, o words.Options) 
 	run.Events(p, t)
 	p.Para(page.Say(smallness(e, w)))
 	if w.Source == "" {
-		p.Para(page.Dim.Say("It has no text as a file: lines of a file cannot say in which order things happen within its ticks."))
+		p.Para(page.Dim.Say("It has no text as a file: lines of a file cannot say in which order things happen within its " + tickWord(e) + "s."))
 		return
 	}
 	p.Section(page.Bold.Say("As a file"), page.Say("  --emit FILE writes it, and `dlock run FILE` gives the same result"))
@@ -82,7 +82,7 @@ func foldSource(line string, n int) []string {
 
 // smallness says in which order no smaller member breaks the law.
 func smallness(e *study.Explore, w *study.Witness) string {
-	sure := "No member"
+	sure, harm := "No member", unitOf(e).Instant(w.Harm)
 	if e.Stopped != "" {
 		sure = "No member so far"
 	}
@@ -90,15 +90,15 @@ func smallness(e *study.Explore, w *study.Witness) string {
 	case len(e.Holes) == 0 && !e.Ties:
 		return ""
 	case len(e.Holes) == 0:
-		return fmt.Sprintf("%s breaks it before tick %d.", sure, w.Harm)
+		return fmt.Sprintf("%s breaks it before %s.", sure, harm)
 	case w.Away == 0 && !e.Ties:
 		return "Every hole has its first value."
 	case w.Away == 0:
-		return fmt.Sprintf("Every hole has its first value. %s like that breaks it before tick %d.", sure, w.Harm)
+		return fmt.Sprintf("Every hole has its first value. %s like that breaks it before %s.", sure, harm)
 	}
 	if w.Away == 1 {
-		return fmt.Sprintf("It changes 1 hole from its first value. %s that changes none breaks the law, and none that changes 1 breaks it before tick %d.", sure, w.Harm)
+		return fmt.Sprintf("It changes 1 hole from its first value. %s that changes none breaks the law, and none that changes 1 breaks it before %s.", sure, harm)
 	}
-	return fmt.Sprintf("It changes %d holes from their first values. %s that changes fewer breaks the law, and none that changes %d breaks it before tick %d.",
-		w.Away, sure, w.Away, w.Harm)
+	return fmt.Sprintf("It changes %d holes from their first values. %s that changes fewer breaks the law, and none that changes %d breaks it before %s.",
+		w.Away, sure, w.Away, harm)
 }

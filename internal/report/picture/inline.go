@@ -1,9 +1,7 @@
 package picture
 
 import (
-	"regexp"
 	"strings"
-	"sync"
 )
 
 // Drawing is an image that a page has in itself, below one time axis. The page has its style sheet, which is Sheet.
@@ -20,6 +18,7 @@ func Draw(scenes []*Scene) Drawing {
 	all := &Scene{Lo: Never}
 	for _, s := range scenes {
 		all.Lo, all.Hi, all.Tail, all.Lanes = min(all.Lo, s.Lo), max(all.Hi, s.Hi), max(all.Tail, s.Tail), append(all.Lanes, s.Lanes...)
+		all.Millis = s.Millis
 	}
 	im := &image{inPage: true}
 	sc := newScale(all, im.begin(all), imageWidth-margin)
@@ -55,7 +54,4 @@ func (s *scale) points() [][2]float64 {
 }
 
 // Sheet gives the style of all drawings, for a page that has some: none of it is about anything else on the page.
-func Sheet() string { return selector().ReplaceAllString(strings.TrimSpace(palette), "$1.dlock $2") }
-
-// selector finds the beginning of a rule of the palette, whose selectors are plain.
-var selector = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(^|[\n}])([.a-z])`) })
+func Sheet() string { return strings.TrimSpace(styleSheet(".dlock ")) }

@@ -5,7 +5,8 @@ package picture
 import (
 	"math"
 	"slices"
-	"strconv"
+
+	"dlock/internal/source/duration"
 )
 
 // Never is a tick that does not come: the end of a stretch that has none.
@@ -22,7 +23,11 @@ type Scene struct {
 	Tail  int64  // the tick to which everything only repeats, waits or runs out after Hi; 0 if nothing does
 	Left  int    // clients for which there is no room
 	More  bool   // after Hi more happens than a picture has room for
+
+	Millis bool // a tick is a millisecond, and times are shown as durations
 }
+
+func (s *Scene) time(t int64) string { return duration.Format(t, s.Millis) }
 
 // Lane is one row: of a client, of servers or of a resource.
 type Lane struct {
@@ -116,7 +121,7 @@ func (s *Scene) Until(at int64) *Scene {
 	out.Says, out.Flags, out.Lanes, out.Tail = nil, nil, make([]Lane, len(s.Lanes)), 0
 	out.More = false
 	for i, l := range s.Lanes {
-		out.Lanes[i] = l.until(at)
+		out.Lanes[i] = s.laneUntil(l, at)
 	}
 	for _, f := range s.Flags {
 		if f.At <= at {
@@ -127,12 +132,12 @@ func (s *Scene) Until(at int64) *Scene {
 	return &out
 }
 
-func (l Lane) until(at int64) Lane {
+func (s *Scene) laneUntil(l Lane, at int64) Lane {
 	out := Lane{Name: l.Name}
 	for _, b := range l.Bars {
 		if b.From <= at {
 			if b.Kind == Holds && b.To > at {
-				b.Text = "holds since " + strconv.FormatInt(b.From, 10)
+				b.Text = "holds since " + s.time(b.From)
 			}
 			b.To = min(b.To, at+1)
 			out.Bars = append(out.Bars, b)

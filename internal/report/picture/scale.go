@@ -1,6 +1,10 @@
 package picture
 
-import "slices"
+import (
+	"slices"
+
+	"dlock/internal/source/duration"
+)
 
 // length is a place or a distance in an image, in tenths of a pixel: whole numbers are the same on every machine.
 type length int64
@@ -13,6 +17,7 @@ type scale struct {
 	x0     length
 	room   length // all ticks outside of cuts together
 	ticks  int64  // how many those are
+	millis bool
 }
 
 type piece struct {
@@ -52,8 +57,13 @@ func newScale(s *Scene, x0, x1 length) *scale {
 	}
 	slices.Sort(news)
 	news = slices.Compact(news)
+	few := int64(fewTicks)
+	if s.Millis {
+		news = withoutSlivers(news)
+		few *= medianGap(news)
+	}
 	// What is long depends on the rest, which a cut makes smaller: the longest stretch goes first.
-	sc := &scale{x0: x0}
+	sc := &scale{x0: x0, millis: s.Millis}
 	cut := map[int]bool{}
 	left := s.Hi - s.Lo
 	for {
@@ -63,7 +73,7 @@ func newScale(s *Scene, x0, x1 length) *scale {
 				longest = i
 			}
 		}
-		if longest < 0 || left <= fewTicks || news[longest+1]-news[longest] <= max(left/maxIdle, fewTicks/maxIdle) || length(len(cut)+1)*cutWidth > (x1-x0)/2 {
+		if longest < 0 || left <= few || news[longest+1]-news[longest] <= max(left/maxIdle, few/maxIdle) || length(len(cut)+1)*cutWidth > (x1-x0)/2 {
 			break
 		}
 		cut[longest] = true
@@ -80,6 +90,30 @@ func newScale(s *Scene, x0, x1 length) *scale {
 		}
 	}
 	return sc
+}
+
+// withoutSlivers drops each inner time that is one tick after the one before, so that a cut is 10s long and not 9.999s.
+func withoutSlivers(times []int64) []int64 {
+	var kept []int64
+	for i, t := range times {
+		if i == 0 || i == len(times)-1 || t > kept[len(kept)-1]+1 {
+			kept = append(kept, t)
+		}
+	}
+	return kept
+}
+
+// medianGap returns the typical distance between ascending times. Measured in milliseconds, every gap would count as long.
+func medianGap(times []int64) int64 {
+	if len(times) < 2 {
+		return 1
+	}
+	gaps := make([]int64, len(times)-1)
+	for i := range gaps {
+		gaps[i] = times[i+1] - times[i]
+	}
+	slices.Sort(gaps)
+	return gaps[(len(gaps)-1)/2]
 }
 
 // wide is the width of so many ticks outside of cuts.
@@ -106,14 +140,9 @@ func (s *scale) mid(t int64) length { return (s.at(t) + s.at(t+1)) / 2 }
 
 // labels gives the ticks that the axis names: round ones with room between them.
 func (s *scale) labels() []int64 {
-	const room = 40 * pixel // for a number
-	step, i := int64(1), 0
-	for ; s.wide(step) < room; i++ { // 1, 2, 5, 10, 20, …
-		if i%3 == 1 {
-			step = step / 2 * 5
-		} else {
-			step *= 2
-		}
+	step := int64(1)
+	for s.wide(step) < s.labelRoom(step) {
+		step = duration.RoundAbove(step, s.millis)
 	}
 	var out []int64
 	for _, p := range s.pieces {
@@ -121,8 +150,31 @@ func (s *scale) labels() []int64 {
 			continue
 		}
 		for t := (p.from + step - 1) / step * step; t < p.to; t += step {
-			out = append(out, t)
+			if !s.millis || !s.hitsCutLabel(t) {
+				out = append(out, t)
+			}
 		}
 	}
 	return out
+}
+
+// labelRoom returns the width that a label needs on an axis with this step. A duration such as 1h20m30.5s is wider than a number.
+func (s *scale) labelRoom(step int64) length {
+	room := 40 * pixel
+	if !s.millis {
+		return room
+	}
+	for _, p := range s.pieces {
+		last := p.to / step * step
+		room = max(room, widthOf(duration.Format(last, true))+letter, widthOf(duration.Format(last+step, true))+letter)
+	}
+	return room
+}
+
+// hitsCutLabel reports whether the label of a duration would overlap that of a cut.
+func (s *scale) hitsCutLabel(t int64) bool {
+	return slices.ContainsFunc(s.pieces, func(p piece) bool {
+		apart := s.mid(t) - p.x - cutWidth/2
+		return p.cut && 2*max(apart, -apart) < widthOf(duration.Format(t, true)+duration.Format(p.to-p.from, true))+3*letter
+	})
 }

@@ -27,21 +27,25 @@ const (
 
 // palette has a class for each meaning, in the light scheme and in the dark one. Each pair of colours differs in brightness, and a
 // shape or a word says the same as its colour.
+// As in nested CSS, & stands for the scope of a rule.
 const palette = `
-text{font:13px system-ui,-apple-system,"Segoe UI",sans-serif;fill:#222}
-.bg{fill:#fff}.title{font-weight:600;font-size:16px}.name{font-weight:600}.dim{fill:#6b6b6b}.on{fill:#fff}.mid{text-anchor:middle}.small{font-size:11.5px}
-.guide{stroke:#ddd}.flow{stroke:#6b6b6b;fill:none}.flow.bad{stroke:#792317}
-.hold{fill:#3e5ff1}.belief{stroke:#3e5ff1;stroke-width:3}.wrong{stroke:#792317;stroke-width:3;stroke-dasharray:6 3}
-.sleep{stroke:#906302;stroke-width:4;stroke-dasharray:8 2}.asks{stroke:#6b6b6b;stroke-width:3;stroke-dasharray:2 4}
-.lease{fill:#dde3fd;stroke:#3e5ff1}.value{fill:#fff;stroke:#6b6b6b}
-.plain{fill:#fff;stroke:#222}.good{fill:#3e5ff1}.bad{fill:#792317}.fault{fill:#580264}.calm{fill:#906302}
+&text{font:13px system-ui,-apple-system,"Segoe UI",sans-serif;fill:#222}
+&.bg{fill:#fff}&.title{font-weight:600;font-size:16px}&.name{font-weight:600}&.dim{fill:#6b6b6b}&.on{fill:#fff}&.mid{text-anchor:middle}&.small{font-size:11.5px}
+&.guide{stroke:#ddd}&.flow{stroke:#6b6b6b;fill:none}&.flow.bad{stroke:#792317}
+&.hold{fill:#3e5ff1}&.belief{stroke:#3e5ff1;stroke-width:3}&.wrong{stroke:#792317;stroke-width:3;stroke-dasharray:6 3}
+&.sleep{stroke:#906302;stroke-width:4;stroke-dasharray:8 2}&.asks{stroke:#6b6b6b;stroke-width:3;stroke-dasharray:2 4}
+&.lease{fill:#dde3fd;stroke:#3e5ff1}&.value{fill:#fff;stroke:#6b6b6b}
+&.plain{fill:#fff;stroke:#222}&.good{fill:#3e5ff1}&.bad{fill:#792317}&.fault{fill:#580264}&.calm{fill:#906302}
 @media(prefers-color-scheme:dark){
-text{fill:#e8e8e8}.bg{fill:#1e1e1e}.dim{fill:#a0a0a0}.on{fill:#1e1e1e}
-.guide{stroke:#3a3a3a}.flow{stroke:#a0a0a0}.flow.bad{stroke:#fe4d39}
-.hold{fill:#cce6fa}.belief{stroke:#cce6fa}.wrong{stroke:#fe4d39}.sleep{stroke:#f2d692}.asks{stroke:#a0a0a0}
-.lease{fill:#26323b;stroke:#cce6fa}.value{fill:#1e1e1e;stroke:#a0a0a0}
-.plain{fill:#1e1e1e;stroke:#e8e8e8}.good{fill:#cce6fa}.bad{fill:#fe4d39}.fault{fill:#d851cb}.calm{fill:#f2d692}}
+&text{fill:#e8e8e8}&.bg{fill:#1e1e1e}&.dim{fill:#a0a0a0}&.on{fill:#1e1e1e}
+&.guide{stroke:#3a3a3a}&.flow{stroke:#a0a0a0}&.flow.bad{stroke:#fe4d39}
+&.hold{fill:#cce6fa}&.belief{stroke:#cce6fa}&.wrong{stroke:#fe4d39}&.sleep{stroke:#f2d692}&.asks{stroke:#a0a0a0}
+&.lease{fill:#26323b;stroke:#cce6fa}&.value{fill:#1e1e1e;stroke:#a0a0a0}
+&.plain{fill:#1e1e1e;stroke:#e8e8e8}&.good{fill:#cce6fa}&.bad{fill:#fe4d39}&.fault{fill:#d851cb}&.calm{fill:#f2d692}}
 `
+
+// styleSheet returns the palette with scope before each selector.
+func styleSheet(scope string) string { return strings.ReplaceAll(palette, "&", scope) }
 
 // Begins is how every image begins: it tells one from other people's files.
 const Begins = `<svg class="dlock"`
@@ -65,7 +69,7 @@ func SVG(w io.Writer, title string, scenes []*Scene) error {
 		im.scene(s, newScale(s, im.begin(s), imageWidth-margin))
 		said += " " + strings.Join(append([]string{s.Title}, s.Says...), " ")
 	}
-	head := "\n<title>" + clean(strings.TrimSpace(said)) + "</title>\n<style>" + palette + "</style>\n<rect class=\"bg\" width=\"100%\" height=\"100%\"/>\n"
+	head := "\n<title>" + clean(strings.TrimSpace(said)) + "</title>\n<style>" + styleSheet("") + "</style>\n<rect class=\"bg\" width=\"100%\" height=\"100%\"/>\n"
 	_, err := fmt.Fprintln(w, im.document(`xmlns="http://www.w3.org/2000/svg" `, head))
 	return err
 }
@@ -159,7 +163,7 @@ func (im *image) scene(s *Scene, sc *scale) (top, bottom length) {
 		im.paragraph(fmt.Sprintf("Clients that have no room here: %d", s.Left), "dim small", 100)
 	}
 	if s.More {
-		im.paragraph(fmt.Sprintf("The picture ends at %d, and the run does not.", s.Hi), "dim small", 100)
+		im.paragraph(fmt.Sprintf("The picture ends at %s, and the run does not.", s.time(s.Hi)), "dim small", 100)
 	}
 	if !im.inPage {
 		im.tail(s)
@@ -170,7 +174,7 @@ func (im *image) scene(s *Scene, sc *scale) (top, bottom length) {
 func (im *image) tail(s *Scene) {
 	if s.Tail > 0 {
 		im.since(s.Tail, func() {
-			im.paragraph(fmt.Sprintf("From %d to %d everything only repeats, waits or runs out.", s.Hi, s.Tail), "dim small", 100)
+			im.paragraph(fmt.Sprintf("From %s to %s everything only repeats, waits or runs out.", s.time(s.Hi), s.time(s.Tail)), "dim small", 100)
 		})
 	}
 }
@@ -191,7 +195,7 @@ func (im *image) axis(s *Scene, sc *scale) {
 	im.y += lineHeight + 4*pixel
 	guides := ""
 	for _, t := range sc.labels() {
-		im.text(sc.mid(t), im.y-5*pixel, "mid dim small", strconv.FormatInt(t, 10))
+		im.text(sc.mid(t), im.y-5*pixel, "mid dim small", s.time(t))
 		guides += fmt.Sprintf("M%s %sv%s", sc.mid(t), im.y, heightOf(s))
 	}
 	if guides != "" {
@@ -199,9 +203,17 @@ func (im *image) axis(s *Scene, sc *scale) {
 	}
 	for _, p := range sc.pieces {
 		if p.cut {
-			im.text(p.x+cutWidth/2, im.y-5*pixel, "mid dim small", strconv.FormatInt(p.to-p.from, 10)+" ticks")
+			im.text(p.x+cutWidth/2, im.y-5*pixel, "mid dim small", s.cutLabel(p))
 		}
 	}
+}
+
+// cutLabel says how much time a cut leaves out. A bare duration would look like a mark of the axis.
+func (s *Scene) cutLabel(p piece) string {
+	if s.Millis {
+		return "‹" + s.time(p.to-p.from) + "›"
+	}
+	return s.time(p.to-p.from) + " ticks"
 }
 
 func heightOf(s *Scene) length {

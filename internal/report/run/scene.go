@@ -69,7 +69,7 @@ func (t *Teller) Windows() [][]*picture.Scene {
 
 // scene shows what happens from a tick on.
 func (s *sketch) scene(from engine.Tick) *picture.Scene {
-	s.Scene, s.from = &picture.Scene{Title: s.title, Left: s.left, Lanes: make([]picture.Lane, len(s.lanes))}, from
+	s.Scene, s.from = &picture.Scene{Title: s.title, Left: s.left, Millis: s.t.Millis, Lanes: make([]picture.Lane, len(s.lanes))}, from
 	for i, l := range s.lanes {
 		s.Lanes[i].Name = l.Name
 		for _, b := range l.Bars {
@@ -209,8 +209,10 @@ func (s *sketch) finish() *picture.Scene {
 	}
 	lo = max(lo, int64(s.from))
 	s.Lo, s.Hi = lo, max(hi, lo+1)
-	if end := int64(s.t.StoryEnd() + tailShown); hi > end+end/2 {
+	if end := int64(s.t.chartEnd()); hi > end+end/2 {
 		s.Hi, s.Tail = end, hi
+	} else if s.Millis { // the last value needs more room than a millisecond
+		s.Hi = lo + int64(roundedUp(engine.Tick(s.Hi-lo)))
 	}
 	for i := range s.Lanes {
 		s.shorten(&s.Lanes[i])

@@ -8,11 +8,13 @@ import (
 	"dlock/internal/report/page"
 	"dlock/internal/report/picture"
 	"dlock/internal/report/words"
+	"dlock/internal/source/duration"
 )
 
 // A timeline draws, for each client, when it holds the lock, when it believes so, and what it does meanwhile. One column
 // is one tick where that fits.
 type timeline struct {
+	unit  words.Unit
 	lo    engine.Tick // the tick of the first column
 	scale engine.Tick // ticks in a column
 	cols  int
@@ -72,10 +74,10 @@ func (t *Teller) draw(p *page.Page, o words.Options) {
 		p.Draw(page.Dim.Say("and " + words.Count(hidden, "more client") + "; --full lists their leases"))
 	}
 	if tl.cut > 0 {
-		p.Para(page.Dim.Say("The chart stops at " + words.Number(tl.end) + ". From there to " + words.Number(tl.cut) + " everything only repeats, waits or runs out."))
+		p.Para(page.Dim.Say("The chart stops at " + t.Tick(tl.end) + ". From there to " + t.Tick(tl.cut) + " everything only repeats, waits or runs out."))
 	}
 	if tl.scale > 1 {
-		p.Para(page.Dim.Say("One column is " + words.Number(tl.scale) + " ticks; a stretch that touches a column fills it."))
+		p.Para(page.Dim.Say("One column is " + t.Tick(tl.scale) + t.Either(" ticks", "") + "; a stretch that touches a column fills it."))
 	}
 }
 
@@ -146,10 +148,10 @@ func (t *Teller) layout(rows []row, room int) *timeline {
 			lo, hi = min(lo, x), max(hi, x)
 		}
 	}
-	tl := &timeline{}
+	tl := &timeline{unit: t.Unit}
 	numbers := 0
 	for _, r := range rows {
-		tl.names, numbers = max(tl.names, page.Width(r.label)), max(numbers, page.Width(r.numbers()))
+		tl.names, numbers = max(tl.names, page.Width(r.label)), max(numbers, page.Width(r.numbers(tl.unit)))
 		for _, b := range r.bars {
 			see(b.start)
 			see(b.end)
@@ -160,7 +162,7 @@ func (t *Teller) layout(rows []row, room int) *timeline {
 		}
 	}
 	tl.end = engine.Forever
-	if end := t.StoryEnd() + tailShown; hi > end+end/2 {
+	if end := t.chartEnd(); hi > end+end/2 {
 		tl.end, tl.cut, hi = end, hi, end
 	}
 	if t.Record.Limit != engine.NoLimit {
@@ -172,10 +174,10 @@ func (t *Teller) layout(rows []row, room int) *timeline {
 	if lo < bars/2 {
 		lo = 0
 	}
-	tl.scale = roundScale((hi - lo) / (bars - 2))
+	tl.scale = tl.roundScale((hi - lo) / (bars - 2))
 	tl.lo = lo / (10 * tl.scale) * (10 * tl.scale)
 	for (hi-tl.lo)/tl.scale >= bars {
-		tl.scale = roundScale(tl.scale)
+		tl.scale = tl.roundScale(tl.scale)
 		tl.lo = lo / (10 * tl.scale) * (10 * tl.scale)
 	}
 	tl.cols = min(int((hi-tl.lo)/tl.scale)/10*10+11, int(bars))
@@ -185,17 +187,27 @@ func (t *Teller) layout(rows []row, room int) *timeline {
 // tailShown is how much of a tail that only repeats, waits or runs out is drawn.
 const tailShown = 5
 
-// roundScale gives the next of 1, 2, 5, 10, 20, 50, … above n.
-func roundScale(n engine.Tick) engine.Tick {
-	s := engine.Tick(1)
-	for i := 0; s <= n; i++ {
-		if i%3 == 1 {
-			s = s / 2 * 5
-		} else {
-			s *= 2
-		}
+// chartEnd returns where a chart may stop. With units that is a round time, since a few milliseconds would not be visible.
+func (t *Teller) chartEnd() engine.Tick {
+	end := t.StoryEnd()
+	if !t.Millis {
+		return end + tailShown
 	}
-	return s
+	if end == 0 { // nothing but the tail gives a scale
+		return roundedUp(t.Record.Last)
+	}
+	return roundedUp(end)
+}
+
+// roundedUp returns a round duration a little after t.
+func roundedUp(t engine.Tick) engine.Tick {
+	step := duration.RoundAbove(t/25, true)
+	return ((t+step/2)/step + 1) * step
+}
+
+// roundScale returns the next column width above n with which every tenth column is a round time.
+func (tl *timeline) roundScale(n engine.Tick) engine.Tick {
+	return duration.RoundAbove(10*n+9, tl.unit.Millis) / 10
 }
 
 // axis gives the two lines above the rows: every tenth column with its tick, and the rule below the numbers.
@@ -204,7 +216,7 @@ func (tl *timeline) axis() []string {
 	for c := range tl.cols {
 		switch {
 		case c%10 == 0:
-			label := words.Number(tl.lo + engine.Tick(c)*tl.scale)
+			label := tl.unit.Tick(tl.lo + engine.Tick(c)*tl.scale)
 			if blanks := c - numbers.Len(); blanks > 0 || c == 0 { // a long number takes the place of the next
 				numbers.WriteString(strings.Repeat(" ", blanks) + label)
 			}
@@ -244,7 +256,7 @@ func (tl *timeline) row(r row) []page.Span {
 	} else {
 		spans = append(spans, page.Say(string(cells)))
 	}
-	return append(spans, page.Say("  "+r.numbers()))
+	return append(spans, page.Say("  "+r.numbers(tl.unit)))
 }
 
 // fill draws stretches into the columns of a row; one that never ends, or goes on beyond the chart, has an arrow at its edge.
@@ -274,7 +286,7 @@ func (tl *timeline) fill(bars []bar, sign byte) []byte {
 // maxListed is how many stretches a row lists as numbers.
 const maxListed = 2
 
-func (r *row) numbers() string {
+func (r *row) numbers(u words.Unit) string {
 	if r.doubt && len(r.bars) == 0 {
 		return "never"
 	}
@@ -284,7 +296,7 @@ func (r *row) numbers() string {
 			parts = append(parts, "…")
 			break
 		}
-		text := words.Interval(b.start, b.end)
+		text := u.Interval(b.start, b.end)
 		if r.sign == 'z' {
 			text = "z paused"
 		}

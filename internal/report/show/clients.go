@@ -126,7 +126,7 @@ func states(t *run.Teller, client int32) (at func(engine.Moment) seen, ever bool
 			return seen{"crashed", "bad"}
 		}
 		if i := around(paused, m); i >= 0 {
-			return seen{"paused until " + words.Number(until[i]), "dim"}
+			return seen{"paused until " + t.Tick(until[i]), "dim"}
 		}
 		if around(waits, m) >= 0 {
 			return seen{"waits in the queue", ""}

@@ -23,7 +23,7 @@ func runOf(r *study.Run) Run {
 	out := Run{
 		Name: page.Safe(r.Name), Title: words.RunName(r), Settings: words.Headline(r), Verdict: strings.Join(t.Verdicts(), "\n"), Tone: "good",
 		Steps: make([]Step, len(lines)), Left: left, Cells: cells(t, lines), Laws: []Law{}, Kept: []string{}, Claims: claimsOf(r.Claims),
-		Numbers: Numbers{Final: t.Final(), Numbers: t.Numbers()},
+		Numbers: Numbers{Final: t.Final(), Numbers: t.Numbers()}, Unit: t.Symbol(),
 	}
 	if r.OwnOrder {
 		out.Verdict += "\n" + run.OneOrder(words.UnitOf(r.Record.Program))

@@ -138,11 +138,11 @@ func untilOf(t *run.Teller, l *engine.Lease, sent, at engine.Moment, ttl engine.
 	case ttl == engine.Forever || !set.Leases:
 		return "no end"
 	case set.Judge == engine.JudgeObserved:
-		return "over once seen unchanged for " + words.Number(ttl)
+		return "over once seen unchanged for " + t.Tick(ttl)
 	case set.Judge == engine.JudgeCaller && !t.Skewed(l.Client, engine.None, sent, engine.FaultClock, engine.FaultClockStop):
-		return "until " + words.Number(sent.Tick+ttl)
+		return "until " + t.Tick(sent.Tick+ttl)
 	case set.Judge == engine.JudgeCaller, t.Rated(l.Server, at), t.Skewed(engine.None, l.Server, at, engine.FaultClockStop):
 		return ""
 	}
-	return "until " + words.Number(at.Tick+ttl)
+	return "until " + t.Tick(at.Tick+ttl)
 }

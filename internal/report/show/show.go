@@ -19,9 +19,10 @@ type Show struct {
 	Version int    `json:"dlock"`
 	File    string `json:"file"`
 	Title   string `json:"title"`
-	About   string `json:"about"`  // the file's first comment
-	Source  string `json:"source"` // the file's text, byte for byte
-	Runs    []Run  `json:"runs"`   // those of the file, then those of single cells and members
+	About   string `json:"about"`          // the file's first comment
+	Source  string `json:"source"`         // the file's text, byte for byte
+	Unit    string `json:"unit,omitempty"` // of all times; absent for ticks
+	Runs    []Run  `json:"runs"`           // those of the file, then those of single cells and members
 	Maps    []Map  `json:"maps"`
 }
 
@@ -29,7 +30,8 @@ type Show struct {
 type Run struct {
 	Name     string    `json:"name"`
 	Title    string    `json:"title"`
-	Of       string    `json:"of,omitempty"` // the map that it is a cell or a member of
+	Of       string    `json:"of,omitempty"`   // the map that it is a cell or a member of
+	Unit     string    `json:"unit,omitempty"` // of all times; absent for ticks
 	Settings string    `json:"settings"`
 	Verdict  string    `json:"verdict"` // a line for each of several resources
 	Tone     string    `json:"tone"`    // of the verdict: good, bad or plain
@@ -121,7 +123,7 @@ type Numbers struct {
 // Of gives what a page shows of a file; source is its text.
 func Of(f *study.File, source []byte) *Show {
 	s := &Show{Version: Version, File: page.Safe(f.Script.File), Title: words.ScriptTitle(f.Script), About: about(f.Script.About), Source: string(source),
-		Runs: []Run{}, Maps: []Map{}}
+		Unit: words.Unit{Millis: f.Script.Millis}.Symbol(), Runs: []Run{}, Maps: []Map{}}
 	var members []Run
 	for _, it := range f.Items {
 		var m Map

@@ -12,41 +12,9 @@ import (
 	"dlock/internal/study"
 )
 
-// Number writes a tick, a token or another number of the schedule. Its thousands are not grouped, so that it can be searched for and
+// Number writes a token or another number that is not a time. Its thousands are not grouped, so that it can be searched for and
 // typed in.
 func Number[T ~int | ~int32 | ~int64](n T) string { return strconv.FormatInt(int64(n), 10) }
-
-// Tick writes a tick; one that never comes is a word.
-func Tick(t engine.Tick) string {
-	if t == engine.Forever {
-		return "never"
-	}
-	return Number(t)
-}
-
-// Interval writes a half-open interval; one without end has no second bound.
-func Interval(start, end engine.Tick) string {
-	if end == engine.Forever {
-		return "[" + Number(start) + ", …)"
-	}
-	return "[" + Number(start) + ", " + Number(end) + ")"
-}
-
-// During writes when something was so: in an interval, or at a tick if it began and ended within it.
-func During(start, end engine.Tick) string {
-	if end <= start {
-		return "at " + Number(start)
-	}
-	return "in " + Interval(start, end)
-}
-
-// Stretch writes a tick, or the first and the last of several.
-func Stretch(from, to engine.Tick) string {
-	if from == to {
-		return Number(from)
-	}
-	return Number(from) + ".." + Number(to)
-}
 
 // Count writes a number with its noun.
 func Count[T ~int | ~int32 | ~int64](n T, noun string) string {

@@ -55,6 +55,9 @@ func (u Unit) TimeWord() string { return u.Either("tick", "time") }
 // Symbol returns the value of the JSON key "unit", which is left out when empty.
 func (u Unit) Symbol() string { return u.Either("", "ms") }
 
+// UnitNamed is the inverse of Symbol.
+func UnitNamed(symbol string) Unit { return Unit{symbol != ""} }
+
 // Either picks the wording for a file in ticks or that for a file with units.
 func (u Unit) Either(ticks, units string) string {
 	if u.Millis {

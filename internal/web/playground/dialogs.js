@@ -1,5 +1,6 @@
 // What the buttons above the text open: examples, numbers, the link to share.
 import {make} from '../parts.js';
+import {instant, timeText} from '../time.js';
 import {linkOf} from './sharing.js';
 
 export const byId = (/** @type {string} */ id) => document.getElementById(id);
@@ -38,7 +39,7 @@ export function offerLink(textNow, momentNow) {
   };
   byId('share').addEventListener('click', async () => {
     moment.checked = false;
-    dialog.querySelector('label span').textContent = `Open it at tick ${momentNow().tick}`;
+    dialog.querySelector('label span').textContent = `Open it at ${instant(momentNow().tick, momentNow().unit)}`;
     dialog.showModal();
     await write();
   });
@@ -67,7 +68,7 @@ export class Sliders {
 
   /** Takes the numbers of the text as it is. While these are the same ones, the sliders stay: one may be under a finger. */
   show(numbers) {
-    const names = numbers.map((n) => n.name).join();
+    const names = numbers.map((n) => [n.name, n.unit]).join();
     if (names !== this.names) {
       this.names = names;
       this.rows = numbers.map((n) => this.row(n));
@@ -76,19 +77,21 @@ export class Sliders {
     }
     this.rows.forEach((row, i) => {
       row.number = numbers[i];
-      row.input.value = row.output.textContent = String(numbers[i].value);
+      row.input.value = String(numbers[i].value);
+      row.output.textContent = timeText(numbers[i].value, numbers[i].unit);
     });
   }
 
   row(number) {
-    const input = /** @type {HTMLInputElement} */ (make('input', {type: 'range', min: 0, max: Math.max(20, 2 * number.value)}));
+    const step = number.unit ? [60000, 1000, 100, 10].find((ms) => number.value % ms === 0 && (number.value || 5000) >= 5 * ms) ?? 1 : 1;
+    const input = /** @type {HTMLInputElement} */ (make('input', {type: 'range', min: 0, step, max: Math.max(20 * step, 2 * number.value)}));
     const row = {number, input, output: make('output'), element: make('label')};
     row.element.append(make('span', {}, number.name), input, row.output);
     input.addEventListener('input', () => {
-      const {number} = row;
-      row.output.textContent = input.value;
-      row.number = {...number, length: input.value.length}; // the next move may come before the next answer
-      this.onMove(number, input.value);
+      const {number} = row, text = timeText(Number(input.value), number.unit);
+      row.output.textContent = text;
+      row.number = {...number, length: text.length}; // the next move may come before the next answer
+      this.onMove(number, text);
     });
     return row;
   }

@@ -95,7 +95,7 @@ class Playground {
   moved(at, name) {
     const run = this.shown.runs.find((r) => r.name === name);
     const step = run?.steps[at];
-    this.now = {tick: step?.t ?? 0, run: run === this.shown.runs[0] ? '' : name};
+    this.now = {tick: step?.t ?? 0, unit: run?.unit, run: run === this.shown.runs[0] ? '' : name};
     this.editor.point(step?.line ?? 0);
     const asked = Boolean(byId('viewer').querySelector('.ask[aria-pressed=true]'));
     if (run === this.told && asked === this.asked) return;

@@ -45,6 +45,7 @@ type Event struct {
 	T engine.Tick `json:"t"`
 	words.Place
 	Says string `json:"says"`
+	Unit string `json:"unit,omitempty"` // of T; an answer may have units although its key has none
 }
 
 // Refused is an answer that could not be graded.
@@ -69,7 +70,7 @@ func Tell(file string, marks []*grade.Mark) Answer {
 		if m.Event != engine.None {
 			t, e := run.Tell(m.Run).Teller(m.Event)
 			h := t.Happened(e)
-			told.Event = &Event{e.At.Tick, words.PlaceOf(m.Run.Record.Program, e.Line), page.Safe(words.Join([]string{h.Who, h.What, h.Outcome, h.Why}, " "))}
+			told.Event = &Event{e.At.Tick, words.PlaceOf(m.Run.Record.Program, e.Line), page.Safe(words.Join([]string{h.Who, h.What, h.Outcome, h.Why}, " ")), t.Symbol()}
 		}
 		if m.Holds {
 			out.Held++
@@ -125,7 +126,7 @@ func (m *Mark) decided() string {
 	if place != "" {
 		place = " (" + place + ")"
 	}
-	return "at " + words.Tick(m.Event.T) + " " + m.Event.Says + place
+	return "at " + words.UnitNamed(m.Event.Unit).Tick(m.Event.T) + " " + m.Event.Says + place
 }
 
 // where names the run and the values in which a claim was decided.

@@ -44,6 +44,7 @@ func CSV(w io.Writer, s *Sheet) error {
 type sheet struct {
 	Dlock   int      `json:"dlock"`
 	Key     string   `json:"key"`
+	Unit    string   `json:"unit,omitempty"` // of all times; absent for ticks
 	Claims  []asked  `json:"claims"`
 	Answers []Answer `json:"answers"`
 }
@@ -57,7 +58,7 @@ type asked struct {
 
 // JSON writes everything that a sheet has. It returns the first error of w.
 func JSON(w io.Writer, s *Sheet) error {
-	out := sheet{Dlock: words.JsonVersion, Key: s.Key.Script.File, Claims: []asked{}, Answers: s.Answers}
+	out := sheet{Dlock: words.JsonVersion, Key: s.Key.Script.File, Unit: words.Unit{Millis: s.Key.Script.Millis}.Symbol(), Claims: []asked{}, Answers: s.Answers}
 	held := s.held()
 	for i, c := range s.Key.Claims {
 		a := asked{Line: c.Span.Start.Line, Text: c.Source, Holds: held[i]}

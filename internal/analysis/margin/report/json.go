@@ -12,6 +12,7 @@ type jsonMargins struct {
 	Dlock    int             `json:"dlock"`
 	File     string          `json:"file"`
 	Scenario string          `json:"scenario"`
+	Unit     string          `json:"unit,omitempty"` // of all times; absent for ticks
 	MaxShift engine.Tick     `json:"maxShift"`
 	Runs     []jsonMarginRun `json:"runs"`
 	Skipped  int             `json:"skipped,omitempty"` // runs that were not begun
@@ -71,7 +72,9 @@ type jsonFlip struct {
 // JSON writes what Margins writes as indented JSON, with every number that flips a verdict. It returns the first
 // error of w.
 func JSON(w io.Writer, f *margin.File) error {
-	out := jsonMargins{Dlock: words.JsonVersion, File: f.Script.File, Scenario: f.Script.Title, MaxShift: margin.MaxShift, Runs: []jsonMarginRun{}, Skipped: f.Skipped}
+	u := words.Unit{Millis: f.Script.Millis}
+	out := jsonMargins{Dlock: words.JsonVersion, File: f.Script.File, Scenario: f.Script.Title, Unit: u.Symbol(),
+		MaxShift: margin.MaxShift, Runs: []jsonMarginRun{}, Skipped: f.Skipped}
 	for _, r := range f.Runs {
 		run := jsonMarginRun{
 			Name: r.Name, Kind: "margin", Line: r.Line, Limit: words.LimitWord(r.Limit), Lets: words.ValuesJSON(r.Lets), Numbers: r.Knobs,
@@ -81,14 +84,14 @@ func JSON(w io.Writer, f *margin.File) error {
 			run.CutAt = &r.Cutoff.At
 		}
 		for i := range r.Verdicts {
-			run.Verdicts = append(run.Verdicts, verdictJSON(&r.Verdicts[i]))
+			run.Verdicts = append(run.Verdicts, verdictJSON(u, &r.Verdicts[i]))
 		}
 		out.Runs = append(out.Runs, run)
 	}
 	return page.WriteJSON(w, out)
 }
 
-func verdictJSON(v *margin.Verdict) jsonVerdict {
+func verdictJSON(u words.Unit, v *margin.Verdict) jsonVerdict {
 	out := jsonVerdict{Now: stateJSON(v.Subject, &v.Now), Flips: []jsonFlip{}}
 	switch v.Subject {
 	case margin.OfLaw:
@@ -102,7 +105,7 @@ func verdictJSON(v *margin.Verdict) jsonVerdict {
 		f := &v.Flips[i]
 		out.Flips = append(out.Flips, jsonFlip{
 			Name: f.Knob.Name, Kind: knobKind(f.Knob), Line: f.Knob.Line, Lock: f.Knob.Lock, Now: f.Knob.Value, To: f.To, Shift: f.Shift,
-			Then: stateJSON(v.Subject, &f.Then), Says: marginSays(v, f),
+			Then: stateJSON(v.Subject, &f.Then), Says: marginSays(u, v, f),
 		})
 	}
 	return out

@@ -26,7 +26,7 @@ func Print(w io.Writer, f *margin.File, on page.Terminal) error {
 		p.Title(page.Bold.Say(f.Script.Title))
 	}
 	for _, r := range f.Runs {
-		marginRun(p, r)
+		marginRun(words.Unit{Millis: f.Script.Millis}, p, r)
 	}
 	if f.Skipped > 0 {
 		p.Para(page.Dim.Say(words.Count(f.Skipped, "more run") + " not examined"))
@@ -34,7 +34,7 @@ func Print(w io.Writer, f *margin.File, on page.Terminal) error {
 	return p.Print(w, on)
 }
 
-func marginRun(p *page.Page, r *margin.Run) {
+func marginRun(u words.Unit, p *page.Page, r *margin.Run) {
 	head := "margins"
 	if r.Name != "" {
 		head += " of run " + words.Quote(r.Name)
@@ -49,28 +49,28 @@ func marginRun(p *page.Page, r *margin.Run) {
 		return
 	}
 	if r.Cutoff != nil {
-		p.Para(page.Say("`horizon " + words.Tick(r.Cutoff.At) + "` cuts this run short; the margins are those of the cut run."))
+		p.Para(page.Say("`horizon " + u.Tick(r.Cutoff.At) + "` cuts this run short; the margins are those of the cut run."))
 	}
 	if len(r.Verdicts) > 0 {
 		t := p.Table("", "")
 		t.Most = words.MaxShownName
 		for i := range r.Verdicts {
-			marginRows(t, r, &r.Verdicts[i])
+			marginRows(u, t, r, &r.Verdicts[i])
 		}
 	}
 	if r.Unlisted > 0 {
 		p.Para(page.Dim.Say(words.Count(r.Unlisted, "more write") + " not examined"))
 	}
-	p.Para(page.Dim.Say(coverage(r)))
+	p.Para(page.Dim.Say(coverage(u, r)))
 	if r.Undecided > 0 {
 		p.Para(page.Dim.Say("Not known: " + words.Count(r.Undecided, "shift") + " with which the run reaches a limit."))
 	}
 }
 
 // coverage says which shifts were tried.
-func coverage(r *margin.Run) string {
-	moved := words.Count(r.Knobs, "number") + " moved, one at a time, by up to " + words.Count(r.Range, "tick") + " either way."
-	every := " Every shift of up to " + words.Count(r.Reach, "tick") + " was tried."
+func coverage(u words.Unit, r *margin.Run) string {
+	moved := words.Count(r.Knobs, "number") + " moved, one at a time, by up to " + u.Length(r.Range) + " either way."
+	every := " Every shift of up to " + u.Length(r.Reach) + " was tried."
 	switch {
 	case r.Moved == 0 && r.Short():
 		return "The search stopped before any number was moved."
@@ -80,17 +80,18 @@ func coverage(r *margin.Run) string {
 		}
 		return "The search stopped early, so closer flips may exist: " + words.Number(r.Moved) + " of " + moved + every
 	case r.Range > r.Reach:
-		return moved + every + " Longer shifts were sampled and each flip narrowed to the tick; a flip between two samples can be missed."
+		return moved + every + " Longer shifts were sampled and each flip narrowed to the " + u.Either("tick", "millisecond") +
+			"; a flip between two samples can be missed."
 	}
 	return moved
 }
 
-func marginRows(t *page.Table, r *margin.Run, v *margin.Verdict) {
-	label := page.Say(marginLabel(v))
+func marginRows(u words.Unit, t *page.Table, r *margin.Run, v *margin.Verdict) {
+	label := page.Say(marginLabel(u, v))
 	if len(v.Flips) == 0 {
 		scope := " with every shift that was tried"
 		if r.Exhaustive() {
-			scope = " if any one number moves by up to " + words.Count(r.Reach, "tick")
+			scope = " if any one number moves by up to " + u.Length(r.Reach)
 		}
 		t.Row(label, page.Dim.Say(marginStill(v)+scope))
 		return
@@ -99,7 +100,7 @@ func marginRows(t *page.Table, r *margin.Run, v *margin.Verdict) {
 	if v.Subject == margin.OfLaw && v.Now.Count > 0 {
 		state = page.Bad.Say(marginNow(v))
 	}
-	t.Cells(page.Cell{label}, page.Cell{state, page.Say(" by " + marginSays(v, &v.Flips[0]))})
+	t.Cells(page.Cell{label}, page.Cell{state, page.Say(" by " + marginSays(u, v, &v.Flips[0]))})
 	var also []string
 	for i := range v.Flips[1:] {
 		f := &v.Flips[1+i]
@@ -107,7 +108,7 @@ func marginRows(t *page.Table, r *margin.Run, v *margin.Verdict) {
 			also = append(also, words.Count(len(v.Flips)-1-i, "other number"))
 			break
 		}
-		also = append(also, knob(f))
+		also = append(also, knob(u, f))
 	}
 	if len(also) > 0 {
 		t.Row(page.Say(""), page.Dim.Say("also with "+words.List(also, "or")))
@@ -115,7 +116,7 @@ func marginRows(t *page.Table, r *margin.Run, v *margin.Verdict) {
 }
 
 // marginLabel names what a verdict is about.
-func marginLabel(v *margin.Verdict) string {
+func marginLabel(u words.Unit, v *margin.Verdict) string {
 	switch v.Subject {
 	case margin.OfLaw:
 		if v.Now.Count == 0 {
@@ -128,7 +129,7 @@ func marginLabel(v *margin.Verdict) string {
 	if v.Now.T == engine.Forever {
 		return write(v.Client, v.Does) + " of line " + words.Place{Line: v.Line, Use: v.Use}.String()
 	}
-	return write(v.Client, v.Does) + " at " + words.Tick(v.Now.T)
+	return write(v.Client, v.Does) + " at " + u.Tick(v.Now.T)
 }
 
 // write names a write, or an effect by its name.
@@ -182,31 +183,31 @@ func fate(v *margin.Verdict, s *margin.State) string {
 }
 
 // marginSays words a flip: how far, by what, and to what.
-func marginSays(v *margin.Verdict, f *margin.Flip) string {
-	return words.Count(max(f.Shift, -f.Shift), "tick") + ": with " + knob(f) + " " + outcome(v, &f.Then)
+func marginSays(u words.Unit, v *margin.Verdict, f *margin.Flip) string {
+	return u.Length(max(f.Shift, -f.Shift)) + ": with " + knob(u, f) + " " + outcome(u, v, &f.Then)
 }
 
 // outcome says how a verdict would be.
-func outcome(v *margin.Verdict, then *margin.State) string {
+func outcome(u words.Unit, v *margin.Verdict, then *margin.State) string {
 	switch v.Subject {
 	case margin.OfLaw:
 		if then.Count == 0 {
-			return mended(v.Law, v.Now.First, v.Now.Count)
+			return mended(u, v.Law, v.Now.First, v.Now.Count)
 		}
-		return broken(v.Law, then.First)
+		return broken(u, v.Law, then.First)
 	case margin.OfFinal:
 		return words.Value(then.Final) + " would be the final value"
 	}
 	switch then.Fate {
 	case margin.Accepted:
-		return "it would be " + fate(v, then) + " at " + words.Tick(then.T)
+		return "it would be " + fate(v, then) + " at " + u.Tick(then.T)
 	case margin.Refused:
 		if then.Reason == engine.ReasonOnce {
 			return "it would have been done before"
 		}
-		return "it would be rejected at " + words.Tick(then.T) + " (" + then.Reason.String() + ")"
+		return "it would be rejected at " + u.Tick(then.T) + " (" + then.Reason.String() + ")"
 	case margin.Skipped:
-		return v.Client + " would hold it back at " + words.Tick(then.T) + " (" + then.Reason.String() + ")"
+		return v.Client + " would hold it back at " + u.Tick(then.T) + " (" + then.Reason.String() + ")"
 	case margin.Adrift:
 		return "it would never arrive"
 	}
@@ -214,25 +215,25 @@ func outcome(v *margin.Verdict, then *margin.State) string {
 }
 
 // broken says how a law would be broken.
-func broken(l audit.Law, f *margin.Finding) string {
+func broken(u words.Unit, l audit.Law, f *margin.Finding) string {
 	if f == nil {
 		return "it would be broken"
 	}
-	mine := write(f.Client, f.Does) + " at " + words.Tick(f.T) + " would be "
+	mine := write(f.Client, f.Does) + " at " + u.Tick(f.T) + " would be "
 	switch l {
 	case audit.Overlap:
-		return f.Server + " would promise itself to " + f.Other + " and to " + f.Client + " at once, " + words.During(f.T, f.End)
+		return f.Server + " would promise itself to " + f.Other + " and to " + f.Client + " at once, " + u.During(f.T, f.End)
 	case audit.DoubleHold:
-		return f.Other + " and " + f.Client + " would both hold the lock, " + words.During(f.T, f.End)
+		return f.Other + " and " + f.Client + " would both hold the lock, " + u.During(f.T, f.End)
 	case audit.StaleWrite:
 		return mine + "stale"
 	case audit.LostUpdate:
 		if f.Client == f.Other {
-			return "a write of " + f.Other + " would be lost under its own at " + words.Tick(f.T)
+			return "a write of " + f.Other + " would be lost under its own at " + u.Tick(f.T)
 		}
-		return f.Other + "'s write would be lost under " + f.Client + "'s at " + words.Tick(f.T)
+		return f.Other + "'s write would be lost under " + f.Client + "'s at " + u.Tick(f.T)
 	case audit.DoneTwice:
-		return words.Value(f.Does) + " would be done twice, by " + f.Client + " at " + words.Tick(f.T) + " again"
+		return words.Value(f.Does) + " would be done twice, by " + f.Client + " at " + u.Tick(f.T) + " again"
 	case audit.UnlockedWrite:
 		if f.Does != "" {
 			return mine + "done although " + f.Client + " would not be the holder"
@@ -243,7 +244,7 @@ func broken(l audit.Law, f *margin.Finding) string {
 }
 
 // mended says how a law would no longer be broken.
-func mended(l audit.Law, f *margin.Finding, n int64) string {
+func mended(u words.Unit, l audit.Law, f *margin.Finding, n int64) string {
 	one := f != nil && n == 1
 	switch l {
 	case audit.Overlap:
@@ -262,29 +263,29 @@ func mended(l audit.Law, f *margin.Finding, n int64) string {
 		return "no two clients would believe at once that they hold the lock"
 	case audit.StaleWrite:
 		if one {
-			return write(f.Client, f.Does) + " at " + words.Tick(f.T) + " would no longer be stale"
+			return write(f.Client, f.Does) + " at " + u.Tick(f.T) + " would no longer be stale"
 		}
 		return "no write would be stale"
 	case audit.LostUpdate:
 		if one && f.Client != f.Other {
-			return f.Other + "'s write would no longer be lost under " + f.Client + "'s at " + words.Tick(f.T)
+			return f.Other + "'s write would no longer be lost under " + f.Client + "'s at " + u.Tick(f.T)
 		}
 		return "no write would be lost"
 	case audit.DoneTwice:
 		return "nothing would be done twice"
 	case audit.UnlockedWrite:
 		if one && f.Does != "" {
-			return write(f.Client, f.Does) + " at " + words.Tick(f.T) + " would no longer be done without the lock"
+			return write(f.Client, f.Does) + " at " + u.Tick(f.T) + " would no longer be done without the lock"
 		}
 		if one {
-			return write(f.Client, f.Does) + " at " + words.Tick(f.T) + " would no longer be accepted without the lock"
+			return write(f.Client, f.Does) + " at " + u.Tick(f.T) + " would no longer be accepted without the lock"
 		}
 		return "no write would be accepted without the lock"
 	case audit.TokenRegress:
 		return "every grant would have a higher token than the one before"
 	case audit.RefusedHolder:
 		if one {
-			return write(f.Client, f.Does) + " at " + words.Tick(f.T) + " would no longer be refused although it holds the lock"
+			return write(f.Client, f.Does) + " at " + u.Tick(f.T) + " would no longer be refused although it holds the lock"
 		}
 		return "no holder's write would be refused"
 	case audit.Unfair:
@@ -303,16 +304,16 @@ func mended(l audit.Law, f *margin.Finding, n int64) string {
 }
 
 // knob says what a number would be, and what it is.
-func knob(f *margin.Flip) string {
+func knob(u words.Unit, f *margin.Flip) string {
 	k := f.Knob
 	if k.Name != "" {
-		return k.Name + " " + words.Number(f.To) + words.Prefixed(" for ", k.Lock) + " (now " + words.Number(k.Value) + ")"
+		return k.Name + " " + u.Tick(f.To) + words.Prefixed(" for ", k.Lock) + " (now " + u.Tick(k.Value) + ")"
 	}
 	sign := func(t engine.Tick) string {
 		if (k.Place.Plus || k.Place.Kind == numbers.Jump) && t >= 0 {
-			return "+" + words.Number(t)
+			return "+" + u.Tick(t)
 		}
-		return words.Number(t)
+		return u.Tick(t)
 	}
 	return part(k) + " " + sign(f.To) + " (now " + sign(k.Value) + ", line " + words.Number(k.Line) + ")"
 }

@@ -16,7 +16,8 @@ type jsonFiles struct {
 type jsonFile struct {
 	File     string         `json:"file"`
 	Scenario string         `json:"scenario"`
-	Percent  int            `json:"percent"` // noticed of alters
+	Unit     string         `json:"unit,omitempty"` // of all times; absent for ticks
+	Percent  int            `json:"percent"`        // noticed of alters
 	Noticed  int            `json:"noticed"`
 	Alters   int            `json:"alters"`  // changes that alter a final value or the count of a law
 	Changes  int            `json:"changes"` // that there are; more than are listed if a limit was reached
@@ -60,7 +61,7 @@ func JSON(w io.Writer, files []*mutate.File) error {
 	for _, f := range files {
 		noticed, of := f.Score()
 		file := jsonFile{File: f.Script.File, Scenario: f.Script.Title, Percent: Percent(f), Noticed: noticed, Alters: of, Changes: f.Changes, Failing: f.Failing,
-			Missing: []jsonProposal{}, Mutants: []jsonMutant{}, Partial: f.Short()}
+			Missing: []jsonProposal{}, Mutants: []jsonMutant{}, Partial: f.Short(), Unit: words.Unit{Millis: f.Script.Millis}.Symbol()}
 		if len(f.Diagnostics) > 0 {
 			file.Percent, file.Diagnostics = 0, words.DiagnosticsJSON(f.Diagnostics)
 		}
