@@ -30,6 +30,7 @@ type checker struct {
 
 	inSession               []sessionUse
 	connects, connectsKnown bool // see sessions
+	profiled                bool // a line selects a profile, which completes steps and settings when the script is compiled
 }
 
 // scope is the top level or a block, with what its lines gave names to.
@@ -89,6 +90,7 @@ func check(f *file) *Script {
 	c.scopes = []*scope{top}
 	c.stack = []*frame{{kind: topFrame, scope: top}}
 	for _, r := range f.rows {
+		c.profiled = c.profiled || len(r.tokens) > 0 && r.tokens[0].Value == "profile"
 		if r.opens() {
 			c.surplus++
 		}

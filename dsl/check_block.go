@@ -135,6 +135,9 @@ func (c *checker) sweepLine(r *row, l *sweepLine) {
 		if ax.Name == "initial" {
 			c.fault(CodeSettingValue, ax.Span, "`initial` cannot be swept", "It is a text.", "use a run for each text")
 		}
+		if ax.Name == "profile" && ax.Setting {
+			c.fault(CodeSettingValue, ax.Span, "`profile` cannot be swept", "It changes the steps.", "use a run for each profile, or `dlock matrix --over profile=etcd,consul`")
+		}
 		if !ax.Setting {
 			c.refs = append(c.refs, nameRef{name: ax.Name, at: ax.Span, scope: c.top().scope, also: SettingNames()})
 		}

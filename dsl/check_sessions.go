@@ -34,7 +34,7 @@ func (c *checker) sessions() bool {
 
 // sessionsOpened looks for steps about sessions that no line opens.
 func (c *checker) sessionsOpened() {
-	if len(c.inSession) == 0 {
+	if len(c.inSession) == 0 || c.profiled {
 		return
 	}
 	opened := map[string]bool{} // clients
@@ -67,7 +67,7 @@ func (c *checker) sessionsOpened() {
 // uselessRenewals suspects renewals by clients whose acquires all belong to a session: only keepalives move its end. A renewal with
 // `as` may be about the lease of another client, and one with `recreate` takes a lease of its own where none is left.
 func (c *checker) uselessRenewals() {
-	if !c.sessions() {
+	if !c.sessions() || c.profiled {
 		return
 	}
 	leased, inSession := map[string]bool{}, map[string]bool{} // clients

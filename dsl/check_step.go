@@ -340,6 +340,9 @@ func whoCan(by actors) []string {
 func (c *checker) openOutcome(s *Step, when *word) {
 	rule, _ := ruleOf(string(s.Verb))
 	can := outcomesOf(rule, s)
+	if c.profiled && s.Watchdog == nil && (s.Verb == Acquire || s.Verb == Connect) {
+		can = append(can, "lost") // the profile may renew it
+	}
 	if len(can) == 0 {
 		verb := string(s.Verb)
 		if s.Verb == Keepalive {

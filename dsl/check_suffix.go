@@ -99,7 +99,8 @@ func (c *checker) items(s *Step, rule *verbRule, items []*item) {
 	if rule == nil {
 		return
 	}
-	if rule.verb == Acquire && s.TTL == nil && c.sessions() || rule.verb == Keepalive || rule.verb == Disconnect {
+	supplied := c.profiled && slices.Contains(rule.needs, "ttl")
+	if rule.verb == Acquire && s.TTL == nil && c.sessions() && !supplied || rule.verb == Keepalive || rule.verb == Disconnect {
 		c.inSession = append(c.inSession, sessionUse{step: s, row: c.row})
 		if s.Watchdog != nil {
 			c.fault(CodeMisfitSuffix, c.f.rowSpan(c.row), "a watchdog renews leases of their own", "This acquire has no ttl, so its lock lives as long as the session.", "write `connect ttl 10 keepalive every 3`, or give the acquire a ttl")
@@ -107,7 +108,7 @@ func (c *checker) items(s *Step, rule *verbRule, items []*item) {
 		if s.Stop && len(s.Messages) > 0 {
 			c.fault(CodeMisfitSuffix, s.Messages[0].Span, "`keepalive stop` sends nothing", "", "leave the message out")
 		}
-	} else if len(rule.needs) > 0 && !slices.ContainsFunc(rule.needs, func(n string) bool { return slices.Contains(kinds, n) }) {
+	} else if len(rule.needs) > 0 && !supplied && !slices.ContainsFunc(rule.needs, func(n string) bool { return slices.Contains(kinds, n) }) {
 		c.fault(CodeMissingPart, c.f.rowSpan(c.row), quote(string(rule.verb))+" is not complete", "", needHint(rule, len(items) > 0 || len(s.Locks) > 0))
 	}
 	if i := slices.Index(kinds, "tries"); i >= 0 && s.Retry == nil {

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"dlock/internal/source/profile"
 )
 
 // topic is a page about one word of the language. Who may do a verb, which outcomes and suffixes it has and what a setting
@@ -29,6 +31,7 @@ var topicGroups = []struct {
 	{"after a verb", "after a verb", slices.Concat(suffixTopics, numberSuffixTopics())},
 	{"outcomes", "outcome", outcomeTopics},
 	{"settings", "setting", settingTopics()},
+	{"profiles", "profile", profileTopics()},
 	{"lines", "line", lineTopics},
 	{"claims", "claim", claimTopics},
 	{"ideas", "idea", ideaTopics},
@@ -112,6 +115,9 @@ func TopicOf(words string) (CodePage, bool) {
 
 // page writes a topic as the page of a code is written.
 func (t *topic) page(kind string) CodePage {
+	if p := profile.Named(t.name); p != nil {
+		t = profilePage(*t, p)
+	}
 	var b strings.Builder
 	for _, part := range [...]string{t.text, t.facts()} {
 		if part != "" {

@@ -7,7 +7,7 @@ import (
 
 // suspicions finds what runs and may not mean what its writer thinks.
 func (c *checker) suspicions() {
-	if !c.faulty() { // or the word that gives them their effect may be on a line with a fault
+	if !c.faulty() && !c.profiled { // or the word that gives them their effect may be in the profile, or on a line with a fault
 		c.settingsWithoutEffect()
 		c.uselessAfresh()
 		c.nobodyWaits()
@@ -20,15 +20,17 @@ func (c *checker) suspicions() {
 	c.unlockedWriters()
 	c.idleClients()
 	runs := c.runScopes()
-	if !c.sessions() { // whose locks have no end that a line says
+	if !c.sessions() && !c.profiled { // whose locks have no end that a line says
 		for _, sc := range runs[:min(len(runs), maxSuspectRuns)] {
 			c.assumedGrants(sc)
 		}
 	}
 	c.afterCrash(runs[:min(len(runs), maxSuspectRuns)])
 	c.oldCopies()
-	c.lateLines()
-	c.outvoted()
+	if !c.profiled {
+		c.lateLines()
+		c.outvoted()
+	}
 	c.missingSteps()
 }
 

@@ -5,6 +5,8 @@ import (
 
 	"github.com/alecthomas/participle/v2"
 	"github.com/alecthomas/participle/v2/lexer"
+
+	"dlock/internal/source/profile"
 )
 
 // SettingRule describes a setting. The lexer, the checker, the completion, the pages of `dlock explain` and the values that a
@@ -139,6 +141,10 @@ var settingRules = []SettingRule{
 		page: topic{what: "when a waiter is checked for a deadlock",
 			text:    "Each queued request is checked once, so long after it joined; `on` checks at once. If it waits in a cycle it is denied, and its client keeps its other locks. Locks with `permits` are not checked.",
 			example: "servers 1\nwaiting queue\ndeadlock-check 5\nlock a\nlock b\n\nat 0 A acquire a ttl 50\nat 0 B acquire b ttl 50\nat 1 A acquire b ttl 50 wait\nat 2 B acquire a ttl 50 wait\n\nexpect at 6 A denied\n", see: "deadlock wait waiting"}},
+	{Name: profile.Setting, Words: profile.Words(), Rare: true, global: true,
+		page: topic{what: "the settings and defaults of a real system",
+			text:    "A bare `acquire` gets the system's ttl, renewal and session, and `acquire wait` waits as its client does. The file can override each value. A file without units supplies the times itself.",
+			example: "profile kubernetes\n\nat 0s A acquire\nat 5s cut A\n\nexpect at 15s A believes\nexpect at 16s nobody believes\n", see: "redsync redisson etcd zookeeper consul kubernetes postgres"}},
 }
 
 // RuleOfSetting gives the rule of a setting; nil if there is no such setting.

@@ -213,6 +213,8 @@ func specAxis(spec AxisSpec, s *dsl.Script, room axisRoom) (a Axis, p problem) {
 		p = badAxis("the file has no let or setting %q", spec.Name)
 		p.hint = didYouMean(spec.Name, lets)
 		return a, p
+	case setting == setProfile:
+		return a, badAxis("profile changes the steps and cannot be swept; `dlock matrix --over profile=…` compares systems")
 	case setting == setInitial:
 		return a, badAxis("initial is a text and cannot be swept")
 	}

@@ -173,6 +173,7 @@ func (u *Unit) newPlan(b *dsl.Block, kind dsl.BlockKind, axes []Axis, f *faultLi
 		p.Cells *= int64(max(axes[i].Len(), 1))
 	}
 	u.room.cells -= p.Cells
+	bodies = u.withProfile(bodies, f)
 	p.sc = newScope(bodies, axes, u.over)
 	roots := rootSteps(bodies, p.sc, u.over)
 	if !outside {

@@ -19,6 +19,7 @@ var (
 	setJudge    = settingIndex("judge")
 	setInitial  = settingIndex("initial")
 	setHorizon  = settingIndex("horizon")
+	setProfile  = settingIndex("profile")
 	setWaiting  = settingIndex("waiting")
 )
 
@@ -112,7 +113,7 @@ func (l *landing) value(name string, from reflect.Value) Value {
 	if l.number >= 0 && (word < 0 || word == l.words || word == l.on && from.Field(l.number).Int() != 0) {
 		return Value{Name: name, N: from.Field(l.number).Int()}
 	}
-	return decode(name, firstWord+int64(word))
+	return decode(name, firstWord+int64(max(word, 0))) // a program has its profile applied, and no field for it
 }
 
 // fixSettings puts every setting into the program that the cells start from.

@@ -117,7 +117,7 @@ func (f *flattener) settings(values []Value) {
 	servers := int64(f.p.Settings.Servers)
 	asks := f.form.endless && slices.ContainsFunc(f.rec.Trials, func(t engine.Trial) bool { return t.End == engine.TrialHorizon })
 	for _, v := range values {
-		if v.Name == "horizon" && !asks || v.AtDefault(servers) {
+		if v.Name == "horizon" && !asks || v.Name == "profile" || v.AtDefault(servers) { // the steps have the profile applied
 			continue
 		}
 		fmt.Fprintf(&f.b, "%s %s\n", v.Name, v.Text())
