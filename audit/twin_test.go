@@ -717,6 +717,8 @@ func TestTwins(t *testing.T) {
 		{"queues and sessions", randprog.All | randprog.Queues | randprog.Sessions, [NumLaws]int{200, 200, 1000, 500, 1000, 1000, 0, 10, 300, 300, 400, 100, 300}},
 		{"queues that share", randprog.All | randprog.Walked | randprog.Queues | randprog.Shares, [NumLaws]int{200, 200, 1000, 500, 1000, 1000, 0, 10, 300, 300, 400, 100, 300}},
 		{"shares", randprog.All | randprog.Walked | randprog.Shares, [NumLaws]int{1000, 1000, 2000, 1000, 2000, 2000, 0, 300, 800, 100, 800, 800, 500}},
+		{"policies", randprog.All | randprog.Policies | randprog.Shares, [NumLaws]int{100, 100, 500, 300, 500, 500, 0, 10, 100, 50, 100, 100, 100}},
+		{"policies in sessions", randprog.All | randprog.Policies | randprog.Sessions | randprog.Queues | randprog.Shares, [NumLaws]int{50, 50, 300, 100, 300, 300, 0, 0, 50, 10, 100, 50, 50}},
 		{"clocks", randprog.Clocks | randprog.Settings, [NumLaws]int{800, 800, 1000, 1000, 2000, 2000, 0, 80, 800, 800, 800, 800, 0}},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -20,7 +20,7 @@ type want struct {
 // Who waits in a session waits as long as its place is there, since the lock knows the session and not the client.
 //
 // First come, first served is what Lamport asks of a lock ("A new solution of Dijkstra's concurrent programming problem", 1974).
-// A holder that acquires again takes nothing from anybody.
+// A holder that acquires again, or upgrades, takes nothing from anybody.
 func (a *Auditor) unfair(rec *engine.Record, into *Report) {
 	if !rec.Program.Fairness {
 		return
@@ -37,7 +37,7 @@ func (a *Auditor) unfair(rec *engine.Record, into *Report) {
 	}
 	a.grants = a.grants[:0]
 	for i := range rec.Grants {
-		if !rec.Grants[i].Again {
+		if g := &rec.Grants[i]; !g.Again && !rec.Attempts[g.Attempt].Upgrade {
 			a.grants = append(a.grants, int32(i))
 		}
 	}
@@ -82,7 +82,7 @@ func (a *Auditor) findWants(rec *engine.Record) {
 	for i := range rec.Places {
 		p := &rec.Places[i]
 		came(p.Attempt, p.Joined)
-		if w := &a.wants[rec.Attempts[p.Attempt].Trial]; p.Ended == engine.PlaceOver && p.End.Before(w.ends) {
+		if w := &a.wants[rec.Attempts[p.Attempt].Trial]; (p.Ended == engine.PlaceOver || p.Ended == engine.PlaceDeadlock) && p.End.Before(w.ends) {
 			w.ends = p.End
 		}
 	}

@@ -49,7 +49,18 @@ func (c *checker) plainMutex(sc *scope) bool {
 	permits, limited := c.numberSet(sc, "permits")
 	delay, _ := c.numberSet(sc, "lock-delay")
 	leases, _ := c.word(sc, "leases")
+	if c.changes(sc, "ttl-factor", "crash-closes", "renew-deadline", "deadlock-check") {
+		return false
+	}
 	return judge == "server" && validity != "" && (!limited || permits == 1) && (delay == 0 || leases == "off")
+}
+
+// changes reports whether a scope moves any of the settings from its default word.
+func (c *checker) changes(sc *scope, settings ...string) bool {
+	return slices.ContainsFunc(settings, func(name string) bool {
+		word, _ := c.word(sc, name)
+		return word != SettingWords(name)[0]
+	})
 }
 
 // denial is an acquire that found the lock held.
@@ -117,7 +128,7 @@ func (w *holderWalk) acquire(s *Step, t int64) bool {
 	delete(w.denied, who)
 	w.owners[who] = cmp.Or(s.As, who)
 	if w.held != nil && t < w.until {
-		if reentrant, _ := w.c.word(w.scope, "reentrant"); reentrant == "on" && w.owners[who] == w.heldAs() {
+		if reentrant, _ := w.c.word(w.scope, "reentrant"); reentrant != "off" && w.owners[who] == w.heldAs() {
 			return false
 		}
 		if len(s.Outcomes) == 0 && !w.claimed[who] {

@@ -35,6 +35,9 @@ func TestRandomRuns(t *testing.T) {
 		if seed%8 > 5 {
 			features |= randprog.Sessions
 		}
+		if seed%7 < 2 {
+			features |= randprog.Policies
+		}
 		p := randprog.New(seed, features)
 		rec := engine.Run(p)
 		r := &study.Run{Name: "r", Record: rec, Audit: audit.Judge(rec)}

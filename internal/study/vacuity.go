@@ -210,6 +210,10 @@ func (j *judge) possible(e *engine.Event, o engine.Outcome) bool {
 	case engine.Connected:
 		return e.Verb == engine.Connect
 	case engine.Renewed, engine.Lost:
+		if set := &j.rec.Program.Settings; o == engine.Lost && (set.Deadline != engine.DeadlineOff || set.LossNotice == engine.LossByWatch) &&
+			(e.Outcome == engine.Granted || e.Outcome == engine.Connected) {
+			return true
+		}
 		return e.Verb == engine.Renew || e.Verb == engine.Keepalive
 	case engine.Released, engine.Expired:
 		return e.Verb == engine.Release || e.Verb == engine.Disconnect

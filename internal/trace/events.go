@@ -65,6 +65,7 @@ func (r *recorder) event(e *engine.Event) Event {
 		f.number("token", e.Token)
 	}
 	f.text("reason", e.Reason.String())
+	f.text("cause", e.Cause.String())
 	if e.Outcome == engine.Sent {
 		return out // a later event has the answer
 	}
@@ -139,11 +140,19 @@ func (r *recorder) answer(f *Fields, e *engine.Event) {
 		f.flag("reentrant", a.Again)
 		f.flag("gave-up", a.GaveUp)
 		f.flag("invalid", a.Invalid)
+		f.flag("upgrade", a.Upgrade)
+		f.flag("deadlock", a.Victim)
+		f.flag("session-abandoned", a.Abandoned)
 		for _, v := range r.votes[e.Index] {
 			note([...]string{"no", "yes", "yes", "silent"}[v.Kind], v.Server, v.Heard)
 		}
 	case engine.Renew, engine.Release, engine.Check, engine.Connect, engine.Keepalive, engine.Disconnect:
-		f.number("new-token", r.Asks[e.Index].Token)
+		a := &r.Asks[e.Index]
+		f.number("new-token", a.Token)
+		f.flag("nested", a.Nested)
+		f.flag("kept", a.Kept)
+		f.flag("ignored", a.Ignored)
+		f.flag("invalid", a.Invalid)
 		for _, reply := range r.replies[e.Index] {
 			answer := cmp.Or(reply.Outcome.String(), "silent")
 			if reply.Yes() {

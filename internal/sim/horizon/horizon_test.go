@@ -19,6 +19,7 @@ func random(seed uint64) *engine.Program {
 	features := []randprog.Features{
 		randprog.Renewals, randprog.All, randprog.All | randprog.Queues, randprog.All | randprog.Sessions | randprog.Queues,
 		randprog.All | randprog.Locks, randprog.All | randprog.Walked | randprog.Shares | randprog.Effects,
+		randprog.All | randprog.Policies, randprog.All | randprog.Policies | randprog.Sessions | randprog.Queues,
 	}
 	return randprog.New(seed, features[seed%uint64(len(features))])
 }

@@ -35,6 +35,9 @@ func times(p *engine.Program) []engine.Tick {
 		add(s.LockDelay)
 		add(s.Margin)
 		add(s.QueueGrace)
+		add(s.DeadlineAfter)
+		add(s.DeadlockAfter)
+		add(s.RenewRetry)
 	}
 	slices.Sort(all)
 	return slices.Compact(all)

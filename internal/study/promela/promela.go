@@ -202,6 +202,9 @@ func (m *model) supported() error {
 			return &UnsupportedError{What: v.Name + " " + v.Text()}
 		}
 	}
+	if m.settings.Handback == engine.HandbackEverywhere {
+		return &UnsupportedError{What: "handback everywhere"}
+	}
 	if len(m.clients) == 0 || len(m.clients) > MaxClients {
 		return &UnsupportedError{What: fmt.Sprintf("a schedule of %d clients (1 to %d)", len(m.clients), MaxClients)}
 	}

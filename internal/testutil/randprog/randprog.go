@@ -211,6 +211,7 @@ func (g *gen) locks() {
 		l := engine.Lock{Name: string('x' + i), Settings: g.p.Settings, Fairness: g.has(Queues)}
 		if g.has(Settings) && g.one(3) {
 			l.Settings.LockDelay, l.Settings.Reentrant = g.t(6), g.one(2)
+			l.Settings.Counted = l.Settings.Counted && l.Settings.Reentrant
 		}
 		if i > 0 {
 			g.permits(&l.Settings)

@@ -118,7 +118,7 @@ func (t *Trace) Knew(w *engine.WriteOp) *engine.Belief {
 		return nil
 	}
 	switch last.Ended {
-	case engine.ByRelease, engine.ByLost, engine.ByNo, engine.ByRefusal, engine.ByNotice, engine.BySession:
+	case engine.ByRelease, engine.ByLost, engine.ByNo, engine.ByRefusal, engine.ByNotice, engine.BySession, engine.ByDeadline, engine.ByWatch:
 		return last
 	}
 	return nil

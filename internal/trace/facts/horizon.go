@@ -29,7 +29,7 @@ func (t *Trace) Unattended() map[Upkeep]engine.Moment {
 		default:
 			continue
 		}
-		if e.Outcome == engine.Sent {
+		if e.Outcome == engine.Sent || e.Verb == engine.Release && e.Index != engine.None && t.Record.Asks[e.Index].Nested {
 			continue
 		}
 		every := t.Step(e.Step).Watchdog
