@@ -172,13 +172,10 @@ func (a *Auditor) stuck(rec *engine.Record, trial int32) bool {
 			a.at(s)[i].asked = true
 		}
 	}
-	a.who = asker{client: t.Client, owner: ownerOf(rec, t.Client), ttl: step.TTL, quorum: step.Quorum, shared: step.Shared, steal: step.Steal}
+	a.who = asker{client: t.Client, owner: ownerOf(rec, t.Client), ttl: p.Settings.TTL(step.TTL), quorum: step.Quorum, shared: step.Shared, steal: step.Steal}
 	who := &a.who
 	if step.Wait {
 		who.owner = sessionOwner(rec, trial)
-	}
-	if !p.Settings.Leases {
-		who.ttl = engine.Forever
 	}
 
 	// A trial ends at its last poll, which can be long before the horizon. A chance in between is one that it missed.

@@ -100,10 +100,20 @@ func twinStops(rec *engine.Record, e *engine.Event, session int32) bool {
 		return true
 	case engine.WatchdogStop:
 		return session == 0
+	case engine.Notice:
+		if s := rec.Program.Steps[e.Step]; s.Verb == engine.Connect {
+			return rec.Program.SessionOf(s.Owner) == session
+		}
+		return e.Background && session == 0
+	case engine.Renew:
+		return session == 0 && e.Background && e.Outcome == engine.Lost && rec.Program.Settings.LossNotice == engine.LossSilent
 	case engine.Release, engine.Disconnect:
+		if rec.Asks[e.Index].Nested {
+			return session == 0 && e.Outcome.Is(engine.Expired)
+		}
 		return rec.Asks[e.Index].Session == session && rec.Asks[e.Index].Sent == e.At
 	case engine.Keepalive:
-		return rec.Asks[e.Index].Session == session && e.Outcome == engine.Lost
+		return rec.Asks[e.Index].Session == session && e.Outcome == engine.Lost && (!e.Background || rec.Program.Settings.LossNotice != engine.LossByDeadline)
 	case engine.KeepaliveStop:
 		if s := rec.Program.Steps[e.Step]; s.As {
 			return session != 0 && rec.Program.SessionOf(s.Owner) == session
@@ -121,6 +131,11 @@ func twinStops(rec *engine.Record, e *engine.Event, session int32) bool {
 func twinKeepsUp(rec *engine.Record, start *engine.Event, l *engine.Lease) engine.Tick {
 	s, set := rec.Program.Steps[start.Step], rec.Program.Settings
 	first := start.At.Tick + s.Watchdog
+	for _, e := range rec.Events {
+		if e.Background && e.Client == start.Client && (e.Verb == engine.Renew || e.Verb == engine.Keepalive) && rec.Asks[e.Index].Session == l.Session {
+			first = max(first, e.Sent+s.Watchdog)
+		}
+	}
 	for first <= set.Horizon {
 		first += s.Watchdog
 	}

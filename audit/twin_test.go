@@ -311,14 +311,14 @@ func twinUnfair(rec *engine.Record) []key {
 		return (t.End == engine.TrialOpen || m.Before(t.Ended)) && !slices.ContainsFunc(rec.Attempts, func(a engine.Attempt) bool {
 			return a.Trial == int32(trial) && !m.Before(a.Cast)
 		}) && !slices.ContainsFunc(rec.Places, func(p engine.Place) bool {
-			return rec.Attempts[p.Attempt].Trial == int32(trial) && p.Ended == engine.PlaceOver && !m.Before(p.End)
+			return rec.Attempts[p.Attempt].Trial == int32(trial) && (p.Ended == engine.PlaceOver || p.Ended == engine.PlaceDeadlock) && !m.Before(p.End)
 		})
 	}
 	var out []key
 	for i, g := range rec.Grants {
 		mine := came(rec.Attempts[g.Attempt].Trial)
 		for other, t := range rec.Trials {
-			if !g.Again && t.Client != g.Client && came(int32(other)).Before(mine) && stillWaits(other, g.Cast) {
+			if !g.Again && !rec.Attempts[g.Attempt].Upgrade && t.Client != g.Client && came(int32(other)).Before(mine) && stillWaits(other, g.Cast) {
 				out = append(out, key{a: int64(i), t: int64(g.Heard.Tick)})
 				break
 			}
@@ -415,6 +415,7 @@ func twinRefuses(rec *engine.Record, kept map[int]engine.Tick, t *engine.Trial, 
 		}
 		lives, closed := twinStands(rec, t, &l, at)
 		switch own := l.Owner == twinOwner(rec, t); {
+		case lives && own && rec.Program.Settings.Upgrade && l.Shared && !step.Shared:
 		case lives && own:
 			return !rec.Program.Settings.Reentrant || l.Shared && !step.Shared
 		case l.Shared && step.Shared:
@@ -444,7 +445,7 @@ func twinStands(rec *engine.Record, t *engine.Trial, l *engine.Lease, m engine.M
 	case engine.JudgeCallerTTL:
 		now, end = twinClock(rec, engine.None, l.Server, m), engine.Forever
 		if ttl := rec.Program.Steps[t.Step].TTL; set.Leases && ttl != engine.Forever {
-			end = l.Voted + ttl
+			end = l.Voted + ttl*engine.Tick(max(set.TTLFactor, 1))
 		}
 	}
 	return now < end, now < end+set.LockDelay

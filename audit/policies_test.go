@@ -1,0 +1,49 @@
+package audit
+
+import (
+	"slices"
+	"testing"
+
+	"dlock/engine"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
+)
+
+// soundProgram returns a random program with policies whose lock is correct: one server, one client per owner id, and no faults but cuts
+// and crashes of clients.
+func soundProgram(seed uint64) *engine.Program {
+	extras := []randprog.Features{0, randprog.Shares, randprog.Queues, randprog.Shares | randprog.Queues}
+	p := randprog.New(seed, randprog.Settings|randprog.Policies|randprog.Renewals|randprog.Faults|extras[seed%4])
+	set := &p.Settings
+	set.Servers, set.Quorum, set.Judge, set.OwnerCheck, set.Horizon = 1, 1, engine.JudgeServer, true, 400
+	clear(p.ServerIDs)
+	harmful := []engine.Verb{engine.Pause, engine.Assume, engine.Check, engine.ServerRestart, engine.ServerRevoke}
+	for i := range p.Steps {
+		s := &p.Steps[i]
+		if slices.Contains(harmful, s.Verb) {
+			s.Verb = engine.ResourceForget
+		}
+		s.Owner, s.Steal, s.Servers = s.Client, false, engine.Span{}
+	}
+	return p
+}
+
+func TestADeadlineWithinTheTTLPreventsDoubleBelief(t *testing.T) {
+	without := 0
+	for seed := range uint64(effort.Of(40_000)) {
+		p := soundProgram(seed)
+		p.Settings.Deadline = engine.DeadlineOff
+		without += int(Judge(engine.Run(p)).Counts[DoubleBelief])
+
+		p.Settings.Deadline = []engine.Deadline{engine.DeadlineTTL, engine.DeadlineEarly}[seed/4%2]
+		rep := Judge(engine.Run(p))
+		for _, law := range []Law{Overlap, DoubleHold, DoubleBelief} {
+			if rep.Counts[law] > 0 {
+				t.Errorf("seed %d: %v", seed, law)
+			}
+		}
+	}
+	if without == 0 {
+		t.Error("no program needs the deadline")
+	}
+}
