@@ -585,13 +585,16 @@ func twinOrphan(rec *engine.Record) []key {
 // twinHandedBack tells whether a hand-back ended the lease of a vote, or the lease was asked for no tick.
 func twinHandedBack(rec *engine.Record, v *engine.Vote) bool {
 	s := rec.Program.Steps[rec.Attempts[v.Attempt].Step]
+	if rec.Program.Settings.Counted { // undoing a re-entry leaves no mark on the lease
+		return v.Returned && !v.Late
+	}
 	return v.Returned && (rec.Leases[v.Lease].Ended == engine.ByHandback || !s.InSession && s.TTL == 0 && rec.Program.Settings.Leases)
 }
 
 // twinReleased follows a lease through its stretches, which share their promise, to a release.
 func twinReleased(rec *engine.Record, lease int32) bool {
 	return slices.ContainsFunc(rec.Leases, func(l engine.Lease) bool {
-		return l.Promise == rec.Leases[lease].Promise && l.Ended == engine.ByRelease
+		return l.Promise == rec.Leases[lease].Promise && (l.Ended == engine.ByRelease || l.Ended == engine.ByCrash || l.Ended == engine.ByGrant)
 	})
 }
 

@@ -125,6 +125,11 @@ func (w *World) stopWaiting(id int32) {
 		return
 	}
 	o.Decided = true
+	if o.Verb == Renew { // a timeout says nothing about the lease
+		o.GaveUp = true
+		w.answered(o, false, false)
+		return
+	}
 	w.rec.Attempts[o.Attempt].GaveUp = true
 	w.denied(o)
 	w.Ops[id].GaveUp = true

@@ -53,7 +53,7 @@ func (w *World) endLease(sv int32, at Moment, why Ending) {
 	s.Live = false
 	l := &w.rec.Leases[s.Lease]
 	l.End, l.Ended = at, why
-	if why == ByRelease || why == ByCrash {
+	if why == ByRelease || why == ByCrash || why == ByGrant { // the owner ended it
 		w.freeVotes(sv)
 	}
 }

@@ -50,8 +50,11 @@ func scaled(seed uint64, by int64) *engine.Program {
 	return p
 }
 
-// rounds reports whether a clock runs at another rate. Its readings are rounded to ticks, so they do not scale.
+// rounds reports whether a clock runs at another rate, or a setting takes a share of a ttl. Both are rounded to ticks, so they do not scale.
 func rounds(p *engine.Program) bool {
+	if s := &p.Settings; s.DriftPercent > 0 || s.TimeoutPercent > 0 || s.Deadline == engine.DeadlineEarly || s.Deadline == engine.DeadlineLate {
+		return true
+	}
 	return slices.ContainsFunc(p.Steps, func(s engine.Step) bool { return s.ClockRate.Ticks != 0 })
 }
 
