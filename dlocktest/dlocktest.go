@@ -18,6 +18,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/internal/scripttest"
 	"dlock/internal/scripttest/golden"
@@ -57,6 +58,7 @@ func one(t *testing.T, name string) *scripttest.Result {
 	if err != nil {
 		t.Fatal(err)
 	}
+	text = dsl.Normalise(text)
 	r := scripttest.Start(name, golden.Layout{}.Path(name, ""))
 	script, ds := compile.Parse(r.File, text)
 	r.Test(t.Context(), script, ds, text, scripttest.Compare)

@@ -63,7 +63,7 @@ func (r *Result) Run(name string) *RunResult {
 // Explore blocks are passed over.
 func Play(ctx context.Context, schedule string) (*Result, error) {
 	const name = "schedule"
-	text := []byte(schedule)
+	text := dsl.Normalise([]byte(schedule))
 	script, ds := compile.Parse(name, text)
 	if ds.HasErrors() {
 		return nil, faults(ds, name, text)

@@ -1,6 +1,10 @@
 package dsl
 
-import "github.com/alecthomas/participle/v2/lexer"
+import (
+	"unicode/utf8"
+
+	"github.com/alecthomas/participle/v2/lexer"
+)
 
 // How tightly operators bind, loosest first. A comparison does not chain.
 const (
@@ -172,7 +176,7 @@ func operandPos(t *term) lexer.Position {
 	case size > 0:
 		p := t.EndPos
 		p.Offset -= size
-		p.Column -= size
+		p.Column -= size - len(t.Name) + utf8.RuneCountInString(t.Name)
 		return p
 	}
 	last := t.Prefix[len(t.Prefix)-1]

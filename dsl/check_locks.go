@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/alecthomas/participle/v2/lexer"
 )
@@ -44,7 +46,7 @@ func (c *checker) declare() {
 		switch t := r.tree; {
 		case t.Lock != nil:
 			if c.newName(t.Lock.Name, len(c.script.Locks) == MaxLocks, fmt.Sprintf("more than %d locks in one file", MaxLocks)) {
-				l := &Lock{Span: c.f.rowSpan(r), Name: t.Lock.Name.Text, Settings: c.lockSettings(t.Lock.Settings)}
+				l := &Lock{Span: c.f.rowSpan(r), Name: t.Lock.Name.bare(), Settings: c.lockSettings(t.Lock.Settings)}
 				c.script.Locks = append(c.script.Locks, l)
 				c.script.Resources = append(c.script.Resources, &Resource{Span: l.Span, Name: l.Name, Lock: l.Name})
 			}
@@ -52,26 +54,84 @@ func (c *checker) declare() {
 			guarded = append(guarded, r)
 		}
 	}
+	if len(c.f.named) == 0 {
+		c.implyLock()
+	}
 	for _, r := range guarded {
 		c.row = r
 		g := r.tree.Guarded
-		if !slices.Contains(c.lockNames(), g.Lock.Text) {
+		if !slices.Contains(c.lockNames(), g.Lock.bare()) {
 			c.unknownLock(g.Lock)
 		} else if c.newName(g.Name, len(c.script.Resources) == MaxResources, fmt.Sprintf("more than %d resources in one file", MaxResources)) {
-			c.script.Resources = append(c.script.Resources, &Resource{Span: c.f.rowSpan(r), Name: g.Name.Text, Lock: g.Lock.Text})
+			c.script.Resources = append(c.script.Resources, &Resource{Span: c.f.rowSpan(r), Name: g.Name.bare(), Lock: g.Lock.bare()})
 		}
 	}
+}
+
+// bare returns the name that a word spells, with or without quotes.
+func (w *word) bare() string { return bareName(w.Text) }
+
+// implyLock declares the lock of a file whose acquires have only one name in quotes. Several names need declarations: a typing
+// error, or owner ids without `as`, would silently give each client a lock of its own.
+func (c *checker) implyLock() {
+	var first *word
+	for _, r := range c.f.rows {
+		d := r.doing()
+		if d == nil || d.Verb == nil || d.Verb.Text != string(Acquire) || len(d.Items) == 0 {
+			continue
+		}
+		switch name := d.Items[0].Text; {
+		case name == nil:
+		case first == nil:
+			first = (*word)(name)
+		case first.Text != name.Text:
+			return
+		}
+	}
+	if first != nil && c.newName(first, false, "") {
+		at, name := c.f.wordSpan(first), first.bare()
+		c.script.Locks, c.script.Resources = []*Lock{{Span: at, Name: name}}, []*Resource{{Span: at, Name: name, Lock: name}}
+	}
+}
+
+// doing returns the verb and suffixes of a step, or nil.
+func (r *row) doing() *doing {
+	switch t := r.tree; {
+	case t != nil && t.Step != nil:
+		return t.Step.Doing
+	case t != nil && t.After != nil:
+		return t.After.Doing
+	}
+	return nil
+}
+
+// quotable reports whether a string directly among the suffixes is a name, and not a value.
+func (n naming) quotable() bool { return n != ofNothing && n != toResource }
+
+// quoteNames spells names as a script does.
+func quoteNames(names []string) []string {
+	out := make([]string, len(names))
+	for i, name := range names {
+		out[i] = QuoteName(name)
+	}
+	return out
 }
 
 // newName checks the name of a lock or a resource, and tells whether there is room for it.
 func (c *checker) newName(w *word, full bool, tooMany string) bool {
 	at := c.f.wordSpan(w)
-	if i := slices.IndexFunc(c.script.Resources, func(r *Resource) bool { return r.Name == w.Text }); i >= 0 {
+	if i := slices.IndexFunc(c.script.Resources, func(r *Resource) bool { return r.Name == w.bare() }); i >= 0 {
 		c.fault(CodeDuplicate, at, "two locks or resources are called "+quote(w.Text), fmt.Sprintf("Line %d has the first one. A lock declares a resource of its name.", c.script.Resources[i].Span.Start.Line), "delete one, or give it another name")
 		return false
 	}
 	switch {
-	case isServerName(w.Text):
+	case utf8.RuneCountInString(w.bare()) > MaxNameLength:
+		c.fault(CodeNameTooLong, at, fmt.Sprintf("a name has at most %d characters", MaxNameLength), "", "shorten it")
+		return false
+	case strings.TrimSpace(w.bare()) == "" || strings.ContainsFunc(w.bare(), func(r rune) bool { return r == '\\' || !unicode.IsPrint(r) }):
+		c.fault(CodeReservedName, at, "a name cannot be empty, or have escapes or invisible characters", "", "give the lock another name")
+		return false
+	case isServerName(w.bare()):
 		c.fault(CodeReservedName, at, quote(w.Text)+" is a server", "s1, s2, … are the servers, and each keeps every lock.", "give the lock another name")
 		return false
 	case reservedForLocks(w.Text):
@@ -127,8 +187,8 @@ func (c *checker) resourceNames() []string {
 
 // unknownLock answers a word that should name a lock.
 func (c *checker) unknownLock(w *word) {
-	at, locks := c.f.wordSpan(w), c.lockNames()
-	if i := slices.Index(c.resourceNames(), w.Text); i >= 0 {
+	at, locks := c.f.wordSpan(w), quoteNames(c.lockNames())
+	if i := slices.Index(c.resourceNames(), w.bare()); i >= 0 {
 		guard := c.script.Resources[i].Lock
 		c.fault(CodeUnknownName, at, quote(w.Text)+" is a resource, not a lock", "", "its lock is "+quote(guard))
 		return
@@ -145,7 +205,7 @@ func (r *row) listed(offset int) (names []string, after string) {
 	for _, t := range r.tokens {
 		switch {
 		case t.Pos.Offset < offset, slices.Contains([]string{",", "and", "&"}, t.Value):
-		case t.Type == tokIdent && !reservedForLocks(t.Value) && !isVerb(t.Value) && t.Value != "use":
+		case t.Type == tokString, t.Type == tokIdent && !reservedForLocks(t.Value) && !isVerb(t.Value) && t.Value != "use":
 			names = append(names, t.Value)
 		default:
 			return names, t.Value
@@ -159,7 +219,7 @@ func (c *checker) declareLocks(from lexer.Position) (hint string, several bool) 
 	names, _ := c.row.listed(from.Offset)
 	var missing []string
 	for _, name := range names {
-		if !slices.Contains(c.resourceNames(), name) && !slices.Contains(missing, "lock "+name) {
+		if !slices.Contains(c.resourceNames(), bareName(name)) && !slices.Contains(missing, "lock "+name) {
 			missing = append(missing, "lock "+name)
 		}
 	}
@@ -178,7 +238,7 @@ func (c *checker) declareLocks(from lexer.Position) (hint string, several bool) 
 
 // unknownResource answers a word that should name a resource.
 func (c *checker) unknownResource(w *word) {
-	names := c.resourceNames()
+	names := quoteNames(c.resourceNames())
 	c.f.faultWith(CodeUnknownName, c.f.wordSpan(w), "no resource is called "+quote(w.Text), "", didYouMean(w.Text, names, declareHint(w.Text, "the resources are ", names)))
 }
 
@@ -200,13 +260,19 @@ func (c *checker) subjects(s *Step, rule *verbRule, items []*item) []*item {
 		if w == nil && it.Unknown != "" {
 			w = &word{Pos: it.Pos, Text: it.Unknown}
 		}
+		if it.Text != nil && rule.of.quotable() {
+			w = (*word)(it.Text)
+		}
 		switch {
+		case it == items[0] && it.Text != nil && w != nil && len(c.script.Locks) == 0 && rule.of != ofResource:
+			c.fault(CodeUnknownName, c.f.wordSpan(w), "no lock is called "+quote(w.Text), "Only a file that acquires a single lock may leave it undeclared.",
+				"declare it: `lock "+w.Text+"`; an owner id is written `as "+w.Text+"`")
 		case it.To != nil && len(c.script.Locks) == 0:
 			c.fault(CodeUnknownSuffix, c.f.wordSpan(w), "there is one resource, and it has no name", "", "leave `to "+w.Text+"` out, or declare it: `lock "+w.Text+"`")
-		case w == nil || len(c.script.Locks) == 0:
+		case w == nil || len(c.script.Locks) == 0, it.Unknown != "" && len(c.f.named) == 0 && it.Unknown != c.script.Locks[0].Name:
 			rest = append(rest, it)
 		case it.To == nil && rule.of == toResource:
-			s.Of = w.Text
+			s.Of = w.bare()
 			meant := w.Text
 			if !slices.Contains(c.resourceNames(), meant) {
 				meant = Nearest(meant, c.resourceNames())
@@ -230,24 +296,24 @@ func (c *checker) subjects(s *Step, rule *verbRule, items []*item) []*item {
 
 func (c *checker) nameLock(s *Step, rule *verbRule, w *word) {
 	switch {
-	case !slices.Contains(c.lockNames(), w.Text):
+	case !slices.Contains(c.lockNames(), w.bare()):
 		c.unknownLock(w)
-	case slices.Contains(s.Locks, w.Text):
+	case slices.Contains(s.Locks, w.bare()):
 		c.fault(CodeRepeatedSuffix, c.f.wordSpan(w), quote(w.Text)+" stands twice on this line", "", "delete one")
 	case len(s.Locks) > 0 && rule.of == ofLock:
 		c.fault(CodeRepeatedSuffix, c.f.wordSpan(w), quote(string(rule.verb))+" is about one lock", "Only `acquire` takes several.", "write a line for each")
 	}
-	s.Locks = append(s.Locks, w.Text)
+	s.Locks = append(s.Locks, w.bare())
 }
 
 func (c *checker) nameResource(s *Step, rule *verbRule, w *word) {
 	switch {
-	case !slices.Contains(c.resourceNames(), w.Text):
+	case !slices.Contains(c.resourceNames(), w.bare()):
 		c.unknownResource(w)
 	case s.Of != "":
 		c.fault(CodeRepeatedSuffix, c.f.wordSpan(w), quote(string(rule.verb))+" is about one resource", "", "write a line for each")
 	}
-	s.Of = w.Text
+	s.Of = w.bare()
 }
 
 // unnamed answers a step that does not say which lock or resource it is about.
@@ -255,7 +321,15 @@ func (c *checker) unnamed(s *Step, rule *verbRule) {
 	if len(c.script.Locks) == 0 || len(s.Locks) > 0 || s.Of != "" {
 		return
 	}
-	verb, names := string(rule.verb), c.lockNames()
+	if len(c.f.named) == 0 { // the one lock is implied
+		if rule.of == ofLock || rule.of == ofLocks {
+			s.Locks = c.lockNames()
+		} else {
+			s.Of = c.script.Locks[0].Name
+		}
+		return
+	}
+	verb, names := string(rule.verb), quoteNames(c.lockNames())
 	what, write := "lock", verb+" "+names[0]
 	switch rule.of {
 	case ofResource:
@@ -280,16 +354,16 @@ func (c *checker) claimOf(e *Expect, l *expectLine) {
 	switch {
 	case w != nil && len(c.script.Locks) == 0:
 		c.fault(CodeUnknownName, c.f.wordSpan(w), "no lock is called "+quote(w.Text), "There is one lock, and it has no name.", "leave it out, or declare it: `lock "+w.Text+"`")
-	case w != nil && !slices.Contains(c.resourceNames(), w.Text):
+	case w != nil && !slices.Contains(c.resourceNames(), w.bare()):
 		c.unknownResource(w)
 	case w != nil:
-		e.Of = w.Text
+		e.Of = w.bare()
 	case len(c.script.Resources) > 1:
 		switch e.Kind {
 		case ClaimFinal, ClaimValue, ClaimBlocked, ClaimToken:
-			c.fault(CodeMissingPart, c.f.rowSpan(c.row), "this claim does not say which resource", "The resources are "+listedAnd(c.resourceNames())+".", "write `… of "+c.resourceNames()[0]+"`")
+			c.fault(CodeMissingPart, c.f.rowSpan(c.row), "this claim does not say which resource", "The resources are "+listedAnd(c.resourceNames())+".", "write `… of "+QuoteName(c.resourceNames()[0])+"`")
 		case ClaimHolds, ClaimBelieves:
-			c.fault(CodeMissingPart, c.f.rowSpan(c.row), "this claim does not say which lock", "The locks are "+listedAnd(c.lockNames())+".", "write `… "+l.Claim.At.What.Text+" "+c.lockNames()[0]+"`")
+			c.fault(CodeMissingPart, c.f.rowSpan(c.row), "this claim does not say which lock", "The locks are "+listedAnd(c.lockNames())+".", "write `… "+l.Claim.At.What.Text+" "+QuoteName(c.lockNames()[0])+"`")
 		}
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"dlock/internal/source/thousands"
 )
 
-// Format writes a file in the one form that the language has. It changes white space and leading zeros and nothing else:
+// Format writes a file in the one form that the language has. Beyond Normalise, it changes only white space and leading zeros:
 // comments, parentheses and the order of suffixes stay. It refuses a file whose syntax is broken, and then returns no
 // text but the diagnostics; a file with other faults is formatted all the same.
 func Format(src []byte, name string) ([]byte, Diagnostics) {

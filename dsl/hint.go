@@ -347,7 +347,7 @@ func (p *place) startHint() string {
 	switch {
 	case p.t.Value == "{":
 		return "the brace stands at the end of the line that it belongs to"
-	case strings.HasPrefix(text, "//") || strings.HasPrefix(text, "--") || strings.HasPrefix(text, "/*") || strings.HasPrefix(text, "(*"):
+	case strings.HasPrefix(text, "--") || strings.HasPrefix(text, "/*") || strings.HasPrefix(text, "(*"):
 		return commentHint
 	case isVerb(second.Value):
 		return "write `+" + p.t.Value + " " + second.Value + " …` in an outcome block, `at " + p.t.Value + " CLIENT " + second.Value + " …` elsewhere"

@@ -85,8 +85,10 @@ func (p *place) actorHint() string {
 		return "servers are called s1, s2 and so on: write `s" + p.t.Value + "`"
 	case p.t.Value == "-" && verb.Value == ">":
 		return "say what it does: `" + name + " acquire ttl 10 on s1 s2`; without `on` it asks all servers"
+	case p.t.Value == "-" && looksLikeRange(p.before, verb):
+		return "this could be a range or one client: write `" + name + ".." + verb.Value + "` or `" + name + "_" + verb.Value + "`"
 	case (p.t.Value == "-" || p.t.Value == "/") && p.adjacentAfter():
-		return "a name is made of a-z, A-Z, 0-9 and _: write `" + name + "_" + verb.Value + "`"
+		return "a client's name has letters, digits, `_`, `-` and `.`: write `" + name + "_" + verb.Value + "`"
 	case p.t.Value == "," && p.before.Type == tokServer:
 		return "servers are listed with blanks between them: s1 s3..s5"
 	case p.t.Value == ",":

@@ -3,6 +3,8 @@ package dsl
 import (
 	"slices"
 	"strings"
+
+	"dlock/internal/source/charset"
 )
 
 // Fix gives the text that the hint would have in the place of the span, for hints that propose one word for another.
@@ -17,6 +19,7 @@ func replaceWith(word string) suggestion { return suggestion{"did you mean `" + 
 
 // Fixed applies the fixes of diagnostics to the text that they are about, and counts them. Of two that touch, the first one counts.
 func Fixed(src []byte, ds Diagnostics) (out []byte, fixes int) {
+	src = charset.Decode(src)
 	body := strings.TrimPrefix(string(src), "\ufeff") // columns do not count a byte order mark
 	lines := strings.Split(body, "\n")
 	last := map[int]int{} // the column up to which a line, counted from the end, is changed already

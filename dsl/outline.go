@@ -30,7 +30,7 @@ func Tokens(text string) []Token {
 
 // Outline gives the lines of a text and how they are nested. It checks nothing: use it on a text that Parse takes.
 func Outline(src []byte) []*Statement {
-	if len(src) > MaxFileSize {
+	if src = Normalise(src); len(src) > MaxFileSize {
 		return nil
 	}
 	f, text := &file{misnamed: map[string]bool{}, named: map[string]bool{}, numbers: map[string]bool{}, params: map[string]bool{}}, string(src)
@@ -81,8 +81,7 @@ func (r *row) blockStart() lexer.Position {
 func outlined(tokens []lexer.Token) []Token {
 	out := make([]Token, len(tokens))
 	for i, t := range tokens {
-		word := slices.Contains([]lexer.TokenType{tokServer, tokKeyword, tokHyphen, tokIdent, tokLogic}, t.Type)
-		out[i] = Token{Text: t.Value, Number: t.Type == tokInt, At: toPos(t.Pos), Word: word}
+		out[i] = Token{Text: t.Value, Number: t.Type == tokInt, At: toPos(t.Pos), Word: isWord(t)}
 	}
 	return out
 }

@@ -13,6 +13,7 @@ import (
 
 // Parse reads one file: text in, a checked Script and what is wrong with it out. Every fault of the file is reported, at
 // most one for each line. The Script goes as far as the file allows; run it only if there is no error among the diagnostics.
+// Byte offsets refer to Normalise(src).
 func Parse(name string, src []byte) (*Script, Diagnostics) {
 	return readFile(name, src).checked()
 }
@@ -88,7 +89,9 @@ func braces(tokens []lexer.Token) int {
 }
 
 // readFile scans and parses a file. A line is its unit: a bad one costs one error and spoils no other.
-func readFile(name string, src []byte) *file {
+func readFile(name string, src []byte) *file { return readNormalised(name, Normalise(src)) }
+
+func readNormalised(name string, src []byte) *file {
 	f := &file{name: name, misnamed: map[string]bool{}, named: map[string]bool{}, numbers: map[string]bool{}, params: map[string]bool{}}
 	if len(src) > MaxFileSize {
 		start := lexer.Position{Line: 1, Column: 1}
@@ -146,7 +149,9 @@ func noText(text string) (hint string, at int) {
 	zero := strings.IndexByte(text, 0)
 	switch {
 	case strings.HasPrefix(text, "\xff\xfe") || strings.HasPrefix(text, "\xfe\xff"):
-		return "it looks like UTF-16; save it as UTF-8", 0
+		return "it looks like UTF-32 or damaged UTF-16; save it as UTF-8", 0
+	case zero >= 0 && zero < 2 && len(text) > 3 && text[zero+1] != 0 && text[zero+2] == 0:
+		return "it looks like UTF-16 without a byte order mark; save it as UTF-8", 0
 	case zero >= 0:
 		return "name a file with a schedule; such files end in .dlk", zero
 	}
@@ -162,7 +167,8 @@ func noText(text string) (hint string, at int) {
 		i += size
 	}
 	const share = 10 // one byte in so many
-	if odd > 0 && odd*share > len(text) {
+	control := func(r rune) bool { return r < ' ' && !unicode.IsSpace(r) }
+	if odd*share > len(text) && strings.ContainsFunc(text, control) { // without any, it is text in another encoding
 		return "name a file with a schedule; such files end in .dlk", first
 	}
 	return "", 0
@@ -209,12 +215,18 @@ func (f *file) checkCharacters(r *row) bool {
 		if c == utf8.RuneError {
 			if _, size := utf8.DecodeRuneInString(r.text[i:]); size == 1 {
 				pos := after(r.start, r.text[:i])
-				f.syntaxFault(r, CodeNotUTF8, f.textSpan(pos, r.text[i:i+1]), fmt.Sprintf("byte 0x%02X is not valid UTF-8", r.text[i]), "", "save the file as UTF-8")
+				f.syntaxFault(r, CodeNotUTF8, f.textSpan(pos, r.text[i:i+1]), fmt.Sprintf("byte 0x%02X is not valid UTF-8", r.text[i]),
+					"The file mixes encodings, or has one other than UTF-8, UTF-16 and Windows-1252.", "save the file as UTF-8")
 				return false
 			}
 		}
 		if c < utf8.RuneSelf && c >= ' ' && c != 0x7f {
 			continue
+		}
+		if c == '\r' {
+			f.syntaxFault(r, CodeOddCharacter, f.textSpan(after(r.start, r.text[:i]), "\r"), "control character U+000D",
+				"The file mixes CR and LF line ends, so it is unclear whether the line ends here.", "save the file with one kind of line end")
+			return false
 		}
 		if unicode.IsControl(c) && c != '\t' || unicode.Is(unicode.Bidi_Control, c) {
 			pos := after(r.start, r.text[:i])
@@ -245,8 +257,13 @@ func (f *file) checkTokens(r *row) bool {
 			if !f.checkString(r, t) {
 				return false
 			}
+		case tokOp:
+			if strings.HasPrefix(r.text[t.Pos.Offset-r.start.Offset:], "//") {
+				f.syntaxFault(r, CodeSyntax, f.textSpan(t.Pos, "//"), "`//` could be a division or a comment here", "", "write `/` to divide, which rounds down, or `#` for a comment")
+				return false
+			}
 		case tokIdent:
-			if len(t.Value) > MaxNameLength {
+			if len(t.Value) > MaxNameLength && utf8.RuneCountInString(bareName(t.Value)) > MaxNameLength {
 				f.syntaxFault(r, CodeNameTooLong, f.tokenSpan(t), fmt.Sprintf("a name has at most %d characters", MaxNameLength), "", "shorten it")
 				return false
 			}
@@ -279,6 +296,9 @@ func oddHint(r *row, i int) string {
 	if i+1 < len(r.tokens) {
 		next = r.tokens[i+1]
 	}
+	if isFence(strings.TrimSpace(r.text)) {
+		return "a Markdown fence must surround the whole file; `dlock test FILE.md` runs the blocks of a document"
+	}
 	switch c := r.tokens[i].Value; c {
 	case ".":
 		switch {
@@ -300,12 +320,14 @@ func oddHint(r *row, i int) string {
 		case before.Type == tokIdent && nameByte((next.Value + " ")[0]) && r.tokens[0].Value == "expect":
 			return "words stand with a blank between them"
 		case before.Type == tokIdent && nameByte((next.Value + " ")[0]):
-			return "a name is made of a-z, A-Z, 0-9 and _: write `" + before.Value + "_" + next.Value + "`"
+			return "only clients and locks have dots in their names: write `" + before.Value + "_" + next.Value + "`"
 		}
 		return "a range has two dots: 1..5"
 	case "…":
 		return "a range has two dots: 1..5"
-	case "'", "“", "”", "‘", "’", "„", "«", "»", "`":
+	case "“", "”", "„":
+		return "this curly quote is not closed on its line"
+	case "'", "‘", "’", "«", "»", "`":
 		return `a text stands between straight double quotes: "A"`
 	case ":":
 		switch {
@@ -319,6 +341,8 @@ func oddHint(r *row, i int) string {
 			return "a range has two dots: " + before.Value + ".." + next.Value
 		case i+1 == len(r.tokens) && i > 0:
 			return "a block opens with { at the end of the line, and a } on a line of its own closes it"
+		case isWord(before) && adjacent(before, r.tokens[i]) && adjacent(r.tokens[i], next) && tokenLine(r.tokens).is(i-2, "lock", "resource", "acquire", "renew", "release", "to", "of"):
+			return "put the name in quotes: \"" + strings.Fields(r.text[before.Pos.Offset-r.start.Offset:])[0] + "\""
 		case i == 1 && before.Type == tokInt:
 			return "write `at " + before.Value + " …`"
 		case i == 1 && settingHint(before.Value, r.tokens[2:]) != "":
@@ -356,11 +380,9 @@ func oddHint(r *row, i int) string {
 		return "write `*`"
 	case "–", "—", "−":
 		return "write the sign `-`"
-	case "\u00a0", "\u202f", "\u2009", "\u3000":
-		return "it looks like a blank; write a plain one"
 	default:
-		if c, _ := utf8.DecodeRuneInString(c); unicode.IsLetter(c) || unicode.IsMark(c) {
-			return "names are made of a-z, A-Z, 0-9 and _; any letter may stand in a text or a comment"
+		if c, _ := utf8.DecodeRuneInString(c); unicode.Is(unicode.Cf, c) || unicode.IsLetter(c) || unicode.IsMark(c) {
+			return fmt.Sprintf("delete the invisible character U+%04X", c)
 		}
 	}
 	return ""

@@ -82,7 +82,7 @@ func scan(text string) []lexer.Token {
 			pos.Column += utf8.RuneCountInString(value)
 		}
 	}
-	return append(tokens, lexer.EOFToken(pos))
+	return joinNames(append(tokens, lexer.EOFToken(pos)))
 }
 
 func scanToken(s string) (kind lexer.TokenType, size int) {
@@ -99,7 +99,7 @@ func scanToken(s string) (kind lexer.TokenType, size int) {
 		return scanString(s)
 	case isDigit(c) || c == '.' && scanNumber(s) > 0:
 		return tokInt, scanNumber(s)
-	case nameByte(c):
+	case nameByte(c) || c >= utf8.RuneSelf && nameLength(s) > 0:
 		return scanWord(s)
 	case strings.HasPrefix(s, ".."):
 		return tokSign, 2
@@ -115,23 +115,21 @@ func scanToken(s string) (kind lexer.TokenType, size int) {
 }
 
 func scanString(s string) (lexer.TokenType, int) {
-	end := lineEnd(s)
-	for i := 1; i < end; i++ {
+	for i := 1; i < len(s) && s[i] != '\n'; i++ {
 		switch s[i] {
 		case '"':
 			return tokString, i + 1
 		case '\\':
-			i++
+			if !strings.HasPrefix(s[i+1:], "\n") {
+				i++
+			}
 		}
 	}
-	return tokOpenString, end
+	return tokOpenString, lineEnd(s)
 }
 
 func scanWord(s string) (lexer.TokenType, int) {
-	n := 1
-	for n < len(s) && nameByte(s[n]) {
-		n++
-	}
+	n := nameLength(s)
 	if n < len(s) && s[n] == '-' {
 		if w := hyphenated(s); w != "" {
 			return tokHyphen, len(w)

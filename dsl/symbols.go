@@ -62,6 +62,7 @@ type symbolKey struct {
 type nameUse struct {
 	symbolKey
 	pos      lexer.Position
+	spelled  string // with its quotes, if it has any
 	declares bool
 }
 
@@ -101,11 +102,11 @@ func (r *resolver) add(space namespace, declares bool, words ...*word) {
 		if w == nil || w.Text == "" {
 			continue
 		}
-		key := symbolKey{space: space, name: w.Text}
+		key := symbolKey{space: space, name: w.bare()}
 		if space == numberNames || space == parameterNames {
 			key.block = r.block
 		}
-		r.uses = append(r.uses, nameUse{key, w.Pos, declares})
+		r.uses = append(r.uses, nameUse{key, w.Pos, w.Text, declares})
 	}
 }
 
@@ -154,6 +155,8 @@ func (r *resolver) visitLocks(node any) {
 	case *guardedLine:
 		r.add(lockNames, true, n.Name)
 		r.add(lockNames, false, n.Lock)
+	case *doing:
+		r.visitQuotedLocks(n)
 	case *item:
 		r.operand(lockNames, n.Unknown, n.Pos)
 		r.add(lockNames, false, n.To)
@@ -161,6 +164,17 @@ func (r *resolver) visitLocks(node any) {
 		r.add(lockNames, false, n.Of)
 	case *name:
 		r.add(lockNames, false, (*word)(n))
+	}
+}
+
+func (r *resolver) visitQuotedLocks(d *doing) {
+	if d.Verb == nil {
+		return
+	}
+	if rule, known := ruleOf(d.Verb.Text); known && rule.of.quotable() {
+		for _, it := range d.Items {
+			r.add(lockNames, len(r.f.named) == 0 && rule.verb == Acquire, (*word)(it.Text))
+		}
 	}
 }
 
@@ -217,7 +231,7 @@ func (r *resolver) resolve() []Occurrence {
 		if _, ok := definitions[u.symbolKey]; !ok && u.declares {
 			definitions[u.symbolKey] = len(out)
 		}
-		out = append(out, Occurrence{Name: u.name, Span: r.f.textSpan(u.pos, u.name), Symbol: symbols[symbol], Definition: -1, InRange: inRange})
+		out = append(out, Occurrence{Name: u.name, Span: r.f.textSpan(u.pos, u.spelled), Symbol: symbols[symbol], Definition: -1, InRange: inRange})
 		keys = append(keys, u.symbolKey)
 	}
 	for i, key := range keys {

@@ -53,7 +53,7 @@ func reservedForClients(w string) bool {
 		"overlap", "starvation", "deadlock", "orphan", "strict", "grant", "all", "confirmed", "counters", "ordered", "server", "caller":
 		return true
 	}
-	return isKeyword(w) || reservedSetting(w) || strings.Contains(w, "-")
+	return isKeyword(w) || reservedSetting(w) || reservedHyphen(w) || w == "done-twice" || w == "queue-grace"
 }
 
 // reservedForLocks reports whether no lock or resource may be called w. Their names stand among the suffixes of a step.
@@ -81,7 +81,7 @@ func (f *file) noteDeclared(line []lexer.Token) {
 	case "maybe":
 		f.numbers[name] = true
 	case "lock", "resource":
-		f.named[name] = true
+		f.named[bareName(name)] = true
 	case "steps":
 		for _, t := range line[2:] {
 			f.params[t.Value] = t.Type == tokIdent

@@ -12,6 +12,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/internal/disk"
+	"dlock/internal/source/charset"
 	"dlock/internal/source/display"
 	"dlock/internal/source/lineend"
 )
@@ -43,12 +44,12 @@ func (a *app) fmtCommand() *cobra.Command {
 				if in.name == stdinName && write {
 					return fmt.Errorf("-w cannot write to standard input")
 				}
-				text, err := a.read(in.name)
+				text, err := a.readRaw(in.name)
 				if err != nil {
 					a.fail(err)
 					continue
 				}
-				s := &source{name: filepath.ToSlash(in.name), text: text}
+				s := &source{name: filepath.ToSlash(in.name), text: dsl.Normalise(text)}
 				out, ds := dsl.Format(text, s.name)
 				if err := cmd.Context().Err(); err != nil {
 					return err // and no file is written
@@ -56,7 +57,7 @@ func (a *app) fmtCommand() *cobra.Command {
 				if !a.diagnose(s, ds) {
 					continue
 				}
-				out = lineend.Like(text, out)
+				out = lineend.Like(s.text, out)
 				same := bytes.Equal(text, out)
 				formed = append(formed, disk.File{Path: in.name, Text: out})
 				if !same {
@@ -67,6 +68,10 @@ func (a *app) fmtCommand() *cobra.Command {
 					a.printf("%s", out)
 				case same:
 				case diffs:
+					if decoded := charset.Decode(text); !bytes.Equal(decoded, text) {
+						a.printf("%s: %s\n", display.Path(in.name), recoded)
+						text = decoded
+					}
 					a.printf("%s", display.Text(string(diff.Diff(s.name+".orig", text, s.name, out))))
 				case list || check:
 					a.printf("%s\n", display.Path(in.name))
@@ -92,8 +97,13 @@ func (a *app) fmtCommand() *cobra.Command {
 	return cmd
 }
 
+const recoded = "the standard encoding is UTF-8 with LF or CRLF line ends"
+
 // layoutDifference returns the first line at which a text differs from its formatted form, and how.
 func layoutDifference(text, formatted string) (line int, reason string) {
+	if string(charset.Decode([]byte(text))) != text {
+		return 1, recoded
+	}
 	have := strings.SplitAfter(strings.TrimPrefix(text, lineend.BOM), "\n")
 	want := strings.SplitAfter(strings.TrimPrefix(formatted, lineend.BOM), "\n")
 	i := 0

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/internal/analysis/grade"
 	sheet "dlock/internal/analysis/grade/report"
@@ -118,6 +119,7 @@ func (a *app) gradeOne(ctx context.Context, key *grade.Key, one *grade.Submissio
 	if err != nil {
 		return sheet.Refused(one.Name, err.Error(), key), nil
 	}
+	text = dsl.Normalise(text)
 	script, ds := compile.Parse(one.Name, text)
 	if ds.HasErrors() {
 		return sheet.Refused(one.Name, sheet.Fault(ds), key), nil

@@ -188,9 +188,15 @@ func (a *app) someInputs(args []string) ([]input, error) {
 	return found, nil
 }
 
-// read gives a script's text: at most one byte more than a script may have, so that nothing larger is ever held and the
-// parser still sees that it is too large.
+// read returns a script's normalised text, which the offsets of its syntax tree refer to.
 func (a *app) read(name string) ([]byte, error) {
+	text, err := a.readRaw(name)
+	return dsl.Normalise(text), err
+}
+
+// readRaw returns a file's bytes: at most one byte more than a script may have, so that nothing larger is ever held and the
+// parser still sees that it is too large.
+func (a *app) readRaw(name string) ([]byte, error) {
 	r := a.in
 	if name != stdinName {
 		f, err := os.Open(name)
@@ -237,8 +243,8 @@ func (a *app) script(name string) *source {
 
 // parsed is script for a text that is there already.
 func (a *app) parsed(name string, text []byte) *source {
-	s := &source{name: name, text: text}
-	s.script, s.warnings = compile.Parse(s.name, text)
+	s := &source{name: name, text: dsl.Normalise(text)}
+	s.script, s.warnings = compile.Parse(s.name, s.text)
 	if s.warnings.HasErrors() {
 		a.diagnose(s, nil)
 		return nil

@@ -52,7 +52,7 @@ func (a *app) testDocuments(ctx context.Context, names []string, f testFlags, al
 			return ctx.Err()
 		}
 		v := &verdict{Result: scripttest.Start(name, ""), in: input{name: name}}
-		text, err := a.read(name)
+		text, err := a.readRaw(name)
 		if err == nil {
 			text, err = doctest.Test(v.Result, text, f.update, documentCommand)
 		}

@@ -54,8 +54,8 @@ func prepareRename(_ context.Context, a *analysis, p *place) (any, error) {
 
 // isWord reports whether a text is exactly one name or keyword.
 func isWord(s string) bool {
-	t := dsl.Tokens(s)
-	return len(t) == 1 && t[0].Word && t[0].Text == s
+	t := dsl.Tokens("lock " + s) // a lock's name has the most forms
+	return len(t) == 2 && t[1].Word && t[1].Text == s
 }
 
 func rename(_ context.Context, a *analysis, p *place) (any, error) {
@@ -64,7 +64,7 @@ func rename(_ context.Context, a *analysis, p *place) (any, error) {
 	case !found:
 		return nil, refuse("there is no name here that can be changed")
 	case !isWord(p.NewName):
-		return nil, refuse("%q is no name: a name has letters, digits and _, and begins with no digit", p.NewName)
+		return nil, refuse("%q is no name: a name has letters, digits and _, and begins with no digit; clients and locks may also have - and ., and locks quotes", p.NewName)
 	case name.InRange:
 		return nil, refuse("%s belongs to a range of clients; write the range as a list first", name.Name)
 	case p.NewName != name.Name && slices.Contains(a.names(), p.NewName):
@@ -78,7 +78,7 @@ func rename(_ context.Context, a *analysis, p *place) (any, error) {
 			renamed = append(renamed, edit.Replace(o.Span, p.NewName))
 		}
 	}
-	if err := a.checkRename(analyse(newText(a.uri, 0, edit.Apply(a.whole, renamed...))), name.Name, p.NewName); err != nil {
+	if err := a.checkRename(analyse(newText(a.uri, 0, edit.Apply(string(dsl.Normalise([]byte(a.whole))), renamed...))), name.Name, p.NewName); err != nil {
 		return nil, err
 	}
 	return workspaceEdit{map[string][]textEdit{a.uri: edits}}, nil
@@ -93,7 +93,9 @@ func (a *analysis) checkRename(after *analysis, from, to string) error {
 		}
 		line := d.Span.Start.Line
 		faulty[line] = true
-		if slices.ContainsFunc(after.words(line-1), func(w word) bool { return slices.Contains(strings.Split(w.text, "-"), from) }) {
+		if slices.ContainsFunc(after.words(line-1), func(w word) bool {
+			return strings.Trim(w.text, `"`) == from || slices.Contains(strings.Split(w.text, "-"), from)
+		}) {
 			return refuse("line %d has an error and may use %s; fix it first", line, from)
 		}
 	}

@@ -14,11 +14,11 @@ type text struct {
 	uri     string
 	version int
 	whole   string
-	lines   []string
+	lines   []string // normalised, which keeps their columns
 }
 
 func newText(uri string, version int, whole string) *text {
-	lines := strings.Split(whole, "\n")
+	lines := strings.Split(string(dsl.Normalise([]byte(whole))), "\n")
 	for i := range lines {
 		lines[i] = strings.TrimSuffix(lines[i], "\r")
 	}
@@ -64,8 +64,7 @@ func (t *text) lineSpan(n int) span {
 
 // end is behind the last character.
 func (t *text) end() position {
-	last := len(t.lines) - 1
-	return position{last, units(t.lines[last])}
+	return position{len(t.lines) - 1, units(t.whole[strings.LastIndexAny(t.whole, "\r\n")+1:])}
 }
 
 func units(s string) int { return len(utf16.Encode([]rune(s))) }

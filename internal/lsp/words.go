@@ -79,10 +79,10 @@ func (a *analysis) names() []string {
 	if a.script != nil {
 		out = append(out, a.script.Clients...)
 		for _, l := range a.script.Locks {
-			out = append(out, l.Name)
+			out = append(out, dsl.QuoteName(l.Name))
 		}
 		for _, r := range a.script.Resources {
-			out = append(out, r.Name)
+			out = append(out, dsl.QuoteName(r.Name))
 		}
 	}
 	out = append(out, a.lets()...)

@@ -58,7 +58,7 @@ func final(value, condition string, add adder) {
 		}
 		of := ""
 		if v.Name != "" {
-			of = " of " + v.Name
+			of = " of " + dsl.QuoteName(v.Name)
 		}
 		add("final %s%s%s", compile.Quote(v.Value), of, condition)
 	}

@@ -103,7 +103,7 @@ func (s *shrinker) claims(text string) []string {
 	for i := range int32(rec.Program.ResourceCount()) {
 		of := ""
 		if len(rec.Program.Resources) > 0 {
-			of = " of " + rec.Program.Resources[i].Name
+			of = " of " + dsl.QuoteName(rec.Program.Resources[i].Name)
 		}
 		if final := rec.Value(rec.ValueOf(i)); len(final) <= dsl.MaxTextLength/2 && !rec.Program.OnlyEffects() {
 			add("expect final %s%s", compile.Quote(final), of)

@@ -202,7 +202,25 @@ func (a *adder) actor(s *engine.Step) int32 {
 // who is the client's name in the model.
 func (a *adder) who(s *engine.Step) string { return clientName(a.p.Clients[s.Client]) }
 
-func clientName(name string) string { return "client_" + name }
+func clientName(name string) string { return "client_" + identifier(name) }
+
+// identifier escapes a name for Promela. An escaped name starts with a digit, as no other does, so no two names collide.
+func identifier(name string) string {
+	var b strings.Builder
+	plain := true
+	for _, r := range name {
+		if 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z' || '0' <= r && r <= '9' {
+			b.WriteRune(r)
+			continue
+		}
+		plain = plain && r == '_'
+		fmt.Fprintf(&b, "_%x_", r)
+	}
+	if plain {
+		return name
+	}
+	return "0" + b.String()
+}
 
 func (a *adder) subject(s *engine.Step) string {
 	switch {
@@ -320,7 +338,7 @@ func (a *adder) work(s *engine.Step) string {
 		}
 		return fmt.Sprintf("pause_until(%s, %d)", a.who(s), s.PauseUntil)
 	case engine.Crash:
-		return fmt.Sprintf("give_up(%s);\ngone_%s()", a.who(s), a.p.Clients[s.Client])
+		return fmt.Sprintf("give_up(%s);\ngone_%s()", a.who(s), identifier(a.p.Clients[s.Client]))
 	case engine.ResourceForget:
 		return "forget_tokens()"
 	}

@@ -239,7 +239,7 @@ func (m *model) schedule() {
 	m.printf("  skip\n}\n\n")
 
 	for _, c := range m.crashes {
-		m.printf("inline gone_%s() {\n", m.clients[c])
+		m.printf("inline gone_%s() {\n", identifier(m.clients[c]))
 		for _, l := range m.order {
 			if l.client == c {
 				m.printf("  due[L%d] = NEVER;\n", l.number)

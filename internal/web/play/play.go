@@ -85,7 +85,7 @@ func Ask(ctx context.Context, text []byte, q Query) (a *Answer) {
 			a = &Answer{Error: fmt.Sprintf("This is a fault of dlock's own, not of your text: %v", fault)}
 		}
 	}()
-	a, err := ask(ctx, text, q)
+	a, err := ask(ctx, dsl.Normalise(text), q)
 	if err != nil {
 		a = &Answer{Error: err.Error()}
 	}
