@@ -299,13 +299,13 @@ sweep "s" over a in 1, 3..9 step 2 by fencing in on, strict by quorum in majorit
 
 // Columns count characters, offsets bytes; the line end and a byte order mark do not shift them.
 func TestPositions(t *testing.T) {
-	src := "\ufeffscenario \"日本\"\r\n\tat 0 Ä read\r\n"
+	src := "\ufeffscenario \"日本\"\r\n\tat 0 § read\r\n"
 	_, ds := Parse("x.dlk", []byte(src))
 	if len(ds) != 1 || ds[0].Code != CodeOddCharacter {
 		t.Fatal(ds)
 	}
 	start := ds[0].Span.Start
-	if start != (Pos{Offset: strings.Index(src, "Ä"), Line: 2, Col: 7}) || ds[0].Span.End.Col != 8 {
+	if start != (Pos{Offset: strings.Index(src, "§"), Line: 2, Col: 7}) || ds[0].Span.End.Col != 8 {
 		t.Errorf("%+v", ds[0].Span)
 	}
 	s, _ := Parse("x.dlk", []byte("at 0 A acquire ttl 3\r\n  at 5   A write \"日本\"  # x"))

@@ -378,7 +378,7 @@ func FuzzParse(f *testing.F) {
 				t.Fatalf("two diagnostics for line %d, or out of order: %v", s.Line, ds)
 			}
 			line = s.Line
-			if s.Offset < 0 || e.Offset < s.Offset || e.Offset > len(src) || e.Line != s.Line || e.Col < s.Col || s.Col < 1 {
+			if s.Offset < 0 || e.Offset < s.Offset || e.Offset > len(Normalise(src)) || e.Line != s.Line || e.Col < s.Col || s.Col < 1 {
 				t.Fatalf("odd span: %+v", d)
 			}
 			if _, ok := CodePageOf(d.Code); !ok || d.Summary == "" {

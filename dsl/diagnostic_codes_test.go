@@ -16,7 +16,7 @@ var provoke = map[string]string{
 	CodeTooManyBlocks:     numbered("run \"r%\" {\n}\n", MaxBlocks+1),
 	CodeTooManyClients:    numbered("at 0 A% read\n", MaxClients+1),
 	CodeTextTooLong:       "scenario \"" + strings.Repeat("x", MaxTextLength+1) + "\"\n",
-	CodeNotUTF8:           "# \xff\n",
+	CodeNotUTF8:           "# \x81\n",
 }
 
 func numbered(pattern string, n int) string {

@@ -49,9 +49,9 @@ func pages() []page {
 			"A text in quotes has at most 4,096 bytes. What is written to the resource stands for data; a letter is enough.", "", ""},
 
 		{CodeNotUTF8, "not UTF-8",
-			"Files are UTF-8. Outside of comments and texts the language needs ASCII only. A byte that belongs to no character is usually a sign that the file was saved in another encoding. Save it as UTF-8; a byte order mark is accepted.", "", ""},
+			"Files are UTF-8, UTF-16 with a byte order mark, or Windows-1252. This one is damaged, mixes encodings or has another one. Save it as UTF-8.", "", ""},
 		{CodeOddCharacter, "a character that means nothing",
-			"Outside of comments and texts, a line has only the letters a to z and A to Z, digits, `_` and the signs of the language. Control characters and characters that change the direction of writing are allowed nowhere, because they hide what runs.",
+			"Outside of comments and texts, a line has only letters, digits, `_` and the signs of the language. Control characters and characters that change the direction of writing are allowed nowhere, because they hide what runs.",
 			"at 0 A acquire ttl 1.5\n",
 			"at 0 A acquire ttl 15\n"},
 		{CodeUnterminatedString, "a text without its closing quote",

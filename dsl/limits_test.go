@@ -179,9 +179,9 @@ func TestNoText(t *testing.T) {
 		want string
 	}{
 		"a program":          {append([]byte("\x7fELF\x02\x01\x01\x00"), binary...), "D010 1-1 this is not a text file | name a file with a schedule; such files end in .dlk"},
-		"UTF-16":             {[]byte("\xff\xfea\x00t\x00 \x000\x00"), "D010 1-1 this is not a text file | it looks like UTF-16; save it as UTF-8"},
-		"no zero byte":       {sparse, "D010 1-1 this is not a text file | name a file with a schedule; such files end in .dlk"},
-		"one odd byte":       {[]byte("at 0 A read\n# a caf\xe9 and more\n"), "D010 8-9 byte 0xE9 is not valid UTF-8 | save the file as UTF-8"},
+		"cut UTF-16":         {[]byte("\xff\xfea\x00t\x00 \x000"), "D010 1-1 this is not a text file | it looks like UTF-32 or damaged UTF-16; save it as UTF-8"},
+		"no zero byte":       {sparse, "D010 1-1 this is not a text file | name a file with a schedule; if this is one, save it as UTF-8"},
+		"one odd byte":       {[]byte("at 0 A read\n# a caf\xe9 and a café\n"), "D010 8-9 byte 0xE9 is not valid UTF-8 | save the file as UTF-8"},
 		"a zero in a script": {[]byte("at 0 A read\nat 1 A \x00\n"), "D010 1-1 this is not a text file | name a file with a schedule; such files end in .dlk"},
 	} {
 		_, ds := Parse("x.dlk", c.src)

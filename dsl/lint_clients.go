@@ -117,7 +117,7 @@ func (c *checker) idleClients() {
 func serverMeant(name string) string {
 	word := strings.TrimRight(strings.ToLower(name), "0123456789")
 	number := strings.TrimLeft(name[len(word):], "0")
-	switch strings.TrimRight(word, "_") {
+	switch strings.TrimRight(word, "_-.") {
 	case "s", "sv", "srv", "server", "node", "host", "replica", "machine", "lockserver", "lock_server", "redis", "zk", "etcd":
 	default:
 		return ""

@@ -167,9 +167,8 @@ func noText(text string) (hint string, at int) {
 		i += size
 	}
 	const share = 10 // one byte in so many
-	control := func(r rune) bool { return r < ' ' && !unicode.IsSpace(r) }
-	if odd*share > len(text) && strings.ContainsFunc(text, control) { // without any, it is text in another encoding
-		return "name a file with a schedule; such files end in .dlk", first
+	if odd > 0 && odd*share > len(text) {
+		return "name a file with a schedule; if this is one, save it as UTF-8", first
 	}
 	return "", 0
 }

@@ -13,9 +13,10 @@ import (
 // Only its place in the line tells the client pod-1 from the subtraction lease-1, and the lock "jobs:42" from a string. The scanner
 // therefore splits both alike, and this pass makes one identifier of whatever stands in the place of a client, lock or resource.
 
-// QuoteName returns the name of a lock or resource as a script spells it: bare if possible, otherwise in quotes.
+// QuoteName returns the name of a lock or resource as a script spells it: bare if possible, otherwise in quotes. An empty
+// name stays empty.
 func QuoteName(name string) string {
-	if t := scan("lock " + name)[2]; t.Value == name && t.Type == tokIdent && !reservedForLocks(name) {
+	if t := scan("lock " + name)[2]; name == "" || t.Value == name && t.Type == tokIdent && !reservedForLocks(name) {
 		return name
 	}
 	return `"` + name + `"`

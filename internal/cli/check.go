@@ -98,7 +98,7 @@ func (a *app) fix(found []input) error {
 		if in.name == stdinName {
 			return errors.New("--fix writes files: standard input cannot be fixed")
 		}
-		text, err := a.read(in.name)
+		text, err := a.readRaw(in.name)
 		if err != nil {
 			continue // told when it is checked
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"dlock/audit"
+	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/source/duration"
@@ -43,7 +44,7 @@ func pins(r *Run, liveness bool) string {
 	rec := r.Record
 	b.WriteString("\n")
 	for i, of := range rec.Program.Resources {
-		fmt.Fprintf(&b, "expect final %s of %s\n", compile.Quote(rec.Value(rec.ValueOf(int32(i)))), of.Name)
+		fmt.Fprintf(&b, "expect final %s of %s\n", compile.Quote(rec.Value(rec.ValueOf(int32(i)))), dsl.QuoteName(of.Name))
 	}
 	if len(rec.Program.Resources) == 0 && !rec.Program.OnlyEffects() {
 		fmt.Fprintf(&b, "expect final %s\n", compile.Quote(rec.Value(rec.Final)))
@@ -137,7 +138,7 @@ func (f *flattener) locks() {
 				own = append(own, v.Name+" "+v.InUnits(f.p.Millis).Text())
 			}
 		}
-		fmt.Fprintf(&f.b, "lock %s", f.p.Locks[i].Name)
+		fmt.Fprintf(&f.b, "lock %s", dsl.QuoteName(f.p.Locks[i].Name))
 		if len(own) > 0 {
 			fmt.Fprintf(&f.b, " { %s }", strings.Join(own, " "))
 		}
@@ -145,7 +146,7 @@ func (f *flattener) locks() {
 	}
 	for _, r := range f.p.Resources {
 		if lock := f.p.Locks[r.Lock].Name; lock != r.Name {
-			fmt.Fprintf(&f.b, "resource %s guarded by %s\n", r.Name, lock)
+			fmt.Fprintf(&f.b, "resource %s guarded by %s\n", dsl.QuoteName(r.Name), dsl.QuoteName(lock))
 		}
 	}
 	if len(f.p.Locks) > 0 {
@@ -193,7 +194,7 @@ func (f *flattener) line(e *engine.Event) int {
 	}
 	step.Repeat, step.At = engine.Once, e.Sent
 	step.Owner, step.As = f.owner(s, e)
-	f.lines = append(f.lines, steptext.Printer{Program: f.p, Quote: compile.Quote}.Line(&step, f.rec.NameOf(e))+"\n")
+	f.lines = append(f.lines, steptext.Printer{Program: f.p, Quote: compile.Quote}.Line(&step, dsl.QuoteName(f.rec.NameOf(e)))+"\n")
 	f.after = append(f.after, nil)
 	return len(f.lines) - 1
 }
