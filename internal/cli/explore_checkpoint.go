@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"dlock/internal/disk"
+	"dlock/internal/report/words"
 	"dlock/internal/source/display"
 	"dlock/internal/study"
 )
@@ -68,8 +69,9 @@ func (a *app) emit(ctx context.Context, x *exploration) error {
 	case x.wit == nil:
 		return failf(refuted, "%s was not written: no member breaks such a law", display.Path(x.emit))
 	case x.wit.Source == "":
-		return failf(refuted, "%s was not written: lines of a file cannot say in which order things happen within the ticks of the smallest "+
-			"member that breaks %s; --law names another law", display.Path(x.emit), x.wit.Law)
+		return failf(refuted, "%s was not written: lines of a file cannot say in which order things happen within the %s of the smallest "+
+			"member that breaks %s; --law names another law", display.Path(x.emit),
+			words.UnitOf(x.wit.Run.Record.Program).Either("ticks", "milliseconds"), x.wit.Law)
 	}
 	return a.output(x.emit, []byte(x.wit.Source))
 }

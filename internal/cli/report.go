@@ -85,8 +85,8 @@ func (a *app) report(ctx context.Context, found []input, over []compile.Override
 		}
 		steps := show.Of(file, s.text)
 		for _, q := range steps.Unasked() {
-			fmt.Fprintf(a.err, "%s:%d:%d: the page does not ask this: no step of %s with a choice of answers begins at that tick; `dlock run` shows the steps\n",
-				display.Path(s.name), q.Span.Start.Line, q.Span.Start.Col, q.Client)
+			fmt.Fprintf(a.err, "%s:%d:%d: the page does not ask this: no step of %s with a choice of answers begins at that %s; `dlock run` shows the steps\n",
+				display.Path(s.name), q.Span.Start.Line, q.Span.Start.Col, q.Client, words.UnitNamed(steps.Unit).TimeWord())
 		}
 		all = append(all, web.File{Show: steps, Transcript: text.String()})
 	}

@@ -63,12 +63,12 @@ func runBlock(r *study.Run) Block {
 
 func programSetup(p *engine.Program, setsHorizon bool) []Fact {
 	global := compile.SettingsOf(&p.Settings)
-	facts := settings(global, setsHorizon)
+	facts := settings(global, setsHorizon, p.Millis)
 	for i := range p.Locks {
 		lock := Fact{Kind: "lock", Name: p.Locks[i].Name, Line: int(p.Locks[i].Line)}
 		for k, v := range compile.SettingsOf(&p.Locks[i].Settings) {
 			if v != global[k] && v.Name != "horizon" {
-				lock.Fields.text(v.Name, abbreviate(v.Text()))
+				lock.Fields.text(v.Name, abbreviate(v.InUnits(p.Millis).Text()))
 			}
 		}
 		facts = append(facts, lock)
@@ -82,7 +82,7 @@ func programSetup(p *engine.Program, setsHorizon bool) []Fact {
 }
 
 // settings omits defaults, so that a release can add a setting without changing any trace.
-func settings(values []study.Value, setsHorizon bool) []Fact {
+func settings(values []study.Value, setsHorizon, millis bool) []Fact {
 	var facts []Fact
 	var servers int64
 	for _, v := range values {
@@ -90,7 +90,7 @@ func settings(values []study.Value, setsHorizon bool) []Fact {
 			servers = v.N
 		}
 		if !v.AtDefault(servers) && (v.Name != "horizon" || setsHorizon) {
-			facts = append(facts, Fact{Kind: settingFact, Name: v.Name, Fields: Fields{{"value", abbreviate(cmp.Or(v.Word, v.Text()))}}})
+			facts = append(facts, Fact{Kind: settingFact, Name: v.Name, Fields: Fields{{"value", abbreviate(cmp.Or(v.Word, v.InUnits(millis).Text()))}}})
 		}
 	}
 	return facts

@@ -62,9 +62,10 @@ func cellFields(s *study.Sweep, c *study.Cell, longest []int64) Fields {
 
 // exploreBlock omits witnesses and state counts, which depend on how the search works.
 func exploreBlock(e *study.Explore) Block {
-	b := Block{Kind: "explore", Name: e.Name, Line: e.Line, Setup: settings(e.Settings, false)}
+	b := Block{Kind: "explore", Name: e.Name, Line: e.Line, Setup: settings(e.Settings, false, e.Millis)}
 	for i, h := range e.Holes { // numbered, because a hole's name may be its line
-		b.Setup = append(b.Setup, Fact{Kind: "hole", Name: strconv.Itoa(i + 1), Fields: valueList(h.Values, decimal), Line: h.Line})
+		values := valueList(h.Values, func(n int64) string { return duration.Format(n, h.Millis) })
+		b.Setup = append(b.Setup, Fact{Kind: "hole", Name: strconv.Itoa(i + 1), Fields: values, Line: h.Line})
 	}
 	if e.Ties {
 		b.Setup = append(b.Setup, Fact{Kind: "ties", Name: "any"})

@@ -25,6 +25,7 @@ func TestInBrowsers(t *testing.T) {
 		"maps.html":    {mapped(t)},
 		"hostile.html": {reported(t, "\"><img src=x onerror=pwned=1>.dlk", hostile)},
 		"long.html":    {reported(t, "long.dlk", long)},
+		"units.html":   {reported(t, "units.dlk", "at 0s A acquire ttl 2h\nat 500ms A read\nat 1.5s A read\nat 90s A read\nat 1h1ms A release\n")},
 	} {
 		f, err := os.Create(filepath.Join(pages, name))
 		if err != nil {

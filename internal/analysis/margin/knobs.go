@@ -38,6 +38,9 @@ func (s *scan) findKnobs(prog *engine.Program) {
 		s.reach(*all[i].Expr, ticks)
 	}
 	for _, v := range s.out.Lets {
+		if v.Millis != s.script.Millis {
+			continue // a factor: its shift is no duration
+		}
 		if l := s.lets[v.Name]; l != nil && ticks[v.Name] && !counts[v.Name] {
 			s.knobs = append(s.knobs, &Knob{Name: v.Name, Line: l.Span.Start.Line, Value: engine.Tick(v.N)})
 		}

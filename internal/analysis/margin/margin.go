@@ -13,7 +13,7 @@ import (
 	"dlock/engine"
 	"dlock/internal/sim/horizon"
 	"dlock/internal/sim/rerun"
-	"dlock/internal/source/edit"
+	"dlock/internal/source/duration"
 	"dlock/internal/source/numbers"
 )
 
@@ -264,7 +264,7 @@ func (s *scan) moved(k *Knob, by engine.Tick) *world {
 	over := s.over
 	if len(k.exprs) == 0 {
 		over = slices.DeleteFunc(slices.Clone(over), func(o compile.Override) bool { return o.Name == k.Name })
-		over = append(over, compile.Override{Name: k.Name, Value: edit.Number(int64(k.Value + by))})
+		over = append(over, compile.Override{Name: k.Name, Value: duration.Format(k.Value+by, s.script.Millis)})
 	} else if k.Value+by < 0 && k.Place.Kind != numbers.Jump {
 		return nil
 	}

@@ -8,6 +8,7 @@ import (
 	"dlock/dsl"
 	"dlock/internal/report/page"
 	"dlock/internal/report/words"
+	"dlock/internal/source/duration"
 	"dlock/internal/study"
 )
 
@@ -28,6 +29,7 @@ func holesTable(p *page.Page, e *study.Explore) {
 
 // holeValues writes the values of a hole as the language does.
 func holeValues(h *study.Hole) string {
+	text := func(n int64) string { return duration.Format(n, h.Millis) }
 	switch v := h.Values; {
 	case h.Kind == dsl.MaybeHole:
 		return "the line is there or not"
@@ -38,15 +40,15 @@ func holeValues(h *study.Hole) string {
 		}
 		return words.ServerList(servers)
 	case len(v) > 2 && rises(v):
-		s := words.Number(v[0]) + ".." + words.Number(v[len(v)-1])
-		if step := v[1] - v[0]; step != 1 {
-			s += " step " + words.Number(step)
+		s := text(v[0]) + ".." + text(v[len(v)-1])
+		if step := v[1] - v[0]; step != 1 || h.Millis {
+			s += " step " + text(step)
 		}
 		return s
 	default:
 		var parts []string
 		for _, n := range v[:min(len(v), maxListedValues)] {
-			parts = append(parts, words.Number(n))
+			parts = append(parts, text(n))
 		}
 		if len(v) > maxListedValues {
 			parts = append(parts, "…")

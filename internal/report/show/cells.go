@@ -84,9 +84,10 @@ func rows(t *run.Teller) []row {
 		p, lock := t.Part(i), t.Record.Program.GuardOf(i)
 		if !told[lock] {
 			told[lock] = true
-			out = append(append(out, servers(p, "servers, lock "+p.Lock())...), clients(p, "clients, lock "+p.Lock())...)
+			name := t.Record.Program.Locks[lock].Name
+			out = append(append(out, servers(p, "servers, lock "+name)...), clients(p, "clients, lock "+name)...)
 		}
-		resources = append(resources, resource(p, p.Resource()))
+		resources = append(resources, resource(p, t.Record.Program.Resources[i].Name))
 	}
 	return append(append(out, sessions(t)...), resources...)
 }

@@ -30,6 +30,17 @@ test('it opens at the first broken law', on('pause.html', {}, async (page) => {
   await page.screenshot({path: shotAt('pause')});
 }));
 
+test('a file with units shows durations', on('units.html', {}, async (page) => {
+  for (const time of ['0s', '500ms', '1.5s', '1m30s', '1h0.001s']) {
+    assert.equal(await textOf(page, '.when'), time);
+    await press(page, 'n');
+  }
+  await press(page, 'g', '1', '.', '5', 'Enter');
+  assert.equal(await place(page), 'step 3 of 5, 1.5s');
+  assert.doesNotMatch(await textOf(page, '.viewer'), /tick|\d{4}/);
+  await page.screenshot({path: shotAt('units')});
+}));
+
 test('the keyboard alone', on('pause.html', {}, async (page) => {
   const ticks = [];
   for (const keys of [['Home'], ['ArrowRight'], ['Space'], ['Enter'], ['n'], ['p'], ['ArrowLeft'], ['End']]) {

@@ -113,6 +113,15 @@ pageTest('a slider moves a number', on('', {}, async (page) => {
   await page.screenshot({path: shot('numbers')});
 }));
 
+const withUnits = '#1.' + deflateRawSync('let lease = 59s\nat 0s A acquire ttl lease\n').toString('base64url');
+pageTest('a slider keeps the unit of a duration', on(withUnits, {}, async (page) => {
+  await page.click('#numbers');
+  await (await page.waitForSelector('#sliders input')).focus();
+  await press(page, 'ArrowRight', 'ArrowRight');
+  await shows(page, '.now', /ttl 1m1s/);
+  assert.match(await textIn(page), /let lease = 1m1s\n/);
+}));
+
 coreTest('an example, its sweep and its smallest member', on('', {}, async (page) => {
   await page.click('#examples');
   await page.screenshot({path: shot('examples')});
