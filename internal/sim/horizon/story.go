@@ -135,6 +135,10 @@ func (f *follower) notePending(p *engine.Program) {
 		f.end = max(f.end, w.Clients[i].PausedUntil)
 	}
 	for _, tr := range w.Trials {
+		if s, t := &p.Steps[tr.Step], &f.rec.Trials[tr.Record]; s.Tries > 0 && t.End == engine.TrialOpen {
+			f.end = max(f.end, min(t.Last+product(s.Retry, s.Tries-engine.Tick(t.Polls)), tr.Until))
+			continue
+		}
 		if tr.Until != engine.Forever && waits(&p.Steps[tr.Step]) && f.rec.Trials[tr.Record].End == engine.TrialOpen {
 			f.end = max(f.end, tr.Until)
 		}
