@@ -189,9 +189,9 @@ const (
 type When struct {
 	Kind WhenKind
 	At   Expr // At: the tick; After: ticks after the outcome reached the client
-	K    Expr // Every
-	From Expr
-	To   Expr
+	K    Expr // Every, and After if it repeats
+	From Expr // Every
+	To   Expr // with K; for After it counts from the outcome, like At
 }
 
 // Verb is what a step does, by the language's own word.
@@ -259,7 +259,7 @@ type Step struct {
 	Shared   bool          // acquire
 	Steal    bool          // acquire
 	Afresh   bool          // acquire
-	GiveUp   Expr          // acquire: its client waits so many ticks for answers; nil: as long as it takes
+	GiveUp   Expr          // acquire, renew: its client waits so many ticks for answers; nil: as long as it takes
 	Retry    *Retry        // acquire
 	Tries    Expr          `unit:"count"` // acquire with Retry: the most attempts, including the first; nil: no limit
 	Wait     *Wait         // acquire
@@ -269,6 +269,7 @@ type Step struct {
 	Text     string        // append, write; do: the name of the effect
 	IfCheck  bool          // append, write, do: "if checked"
 	IfValid  bool          // append, write, do: "if valid"
+	IfValue  *ValueTest    // append, write, do
 	Guards   []string      // append, write, do: the guards without a value: "guard version", "guard lock"
 	Before   Time          // append, write, do: "guard before T"; +N is after the send
 	PauseFor Expr          // pause for N
@@ -302,6 +303,15 @@ func (s *Step) Ends() Expr {
 	}
 	return s.Retry.Until.Expr
 }
+
+// ValueTest is `if value "x"` or `unless value "x"`, a condition on the client's copy.
+type ValueTest struct {
+	Text   string
+	Unless bool
+}
+
+// conditional reports whether the client may skip the step.
+func (s *Step) conditional() bool { return s.IfCheck || s.IfValid || s.IfValue != nil }
 
 // TTL is "ttl N" or "ttl none".
 type TTL struct {

@@ -80,6 +80,9 @@ func (c *checker) leaveOutcome(r *row) bool {
 	for c.top().kind == outcomeFrame {
 		if c.surplus <= 0 {
 			first := r.tokens[0]
+			if first.Value == "every" {
+				c.fault(CodeNeedsPlus, c.f.tokenSpan(first), "in an outcome block, `every` counts from the outcome", "It names no client.", blockEveryHint)
+			}
 			c.fault(CodeNeedsPlus, c.f.tokenSpan(first), quote(first.Value)+" cannot stand in an outcome block",
 				"A line there starts with `+N`, ticks after the outcome reached the client, and has the client of the step it belongs to.", "write `+1 …`, or move the line out of the block")
 			if r.opens() {

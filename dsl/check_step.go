@@ -116,7 +116,12 @@ func (c *checker) afterLine(l *afterLine) {
 		}
 		return
 	}
-	s := &Step{Span: c.f.rowSpan(c.row), Row: c.row.number, When: When{Kind: After, At: c.number(l.N)}, Actor: open.step.Actor}
+	s := &Step{Span: c.f.rowSpan(c.row), Row: c.row.number, Actor: open.step.Actor}
+	if c.f.repeats(c.row, l) {
+		s.When = When{Kind: After, K: c.number(l.K), At: c.number(l.N), To: c.number(l.To.Expr)}
+	} else {
+		s.When = When{Kind: After, At: c.number(l.N)}
+	}
 	open.outcome.Steps = append(open.outcome.Steps, s)
 	c.doing(s, l.Doing, byClient)
 }
@@ -360,7 +365,7 @@ func (c *checker) openOutcome(s *Step, when *word) {
 	case !slices.Contains(can, name) && slices.Contains(OutcomeWords(), name):
 		hint := ""
 		if name == "skipped" {
-			hint = "only a write with `if checked` or `if valid` can be skipped"
+			hint = "only a write with `if` or `unless` can be skipped"
 		}
 		if name == "accepted" && s.Verb == Do || name == "done" && s.Verb.Writes() {
 			hint = "write `when " + can[0] + "`"

@@ -21,6 +21,12 @@ func (it *item) kind() (kind, once string) {
 		kind = "shared"
 	case it.Steal != "":
 		kind = "steal"
+	case it.Timeout:
+		return "timeout", "give up"
+	case it.Value != nil && it.Value.Unless:
+		return "unless", "value"
+	case it.Value != nil:
+		return "if", "value"
 	case it.GiveUp != nil:
 		kind = "give up"
 	case it.Afresh != "":
@@ -114,6 +120,14 @@ func (c *checker) items(s *Step, rule *verbRule, items []*item) {
 	if i := slices.Index(kinds, "tries"); i >= 0 && s.Retry == nil {
 		c.fault(CodeMissingPart, c.f.span(items[i].Pos, items[i].EndPos), "`tries` needs `retry`", "It limits the attempts, and `retry` says how far apart they are.", "write `retry every K "+c.text(items[i])+"`")
 	}
+	if i := slices.Index(kinds, "timeout"); i >= 0 && (retried || slices.Contains(kinds, "wait")) {
+		n := strings.TrimLeft(c.text(items[i])[len("timeout"):], " \t+")
+		hint := "write `wait until +" + n + "`"
+		if retried {
+			hint = "write `retry every K until +" + n + "` for all attempts, or `give up +" + n + "` for each"
+		}
+		c.fault(CodeMisfitSuffix, c.f.span(items[i].Pos, items[i].EndPos), "`timeout` is ambiguous here", "It could limit one request or the whole wait for the lock.", hint)
+	}
 	c.alone(s, kinds, items)
 	for _, m := range s.Messages {
 		if s.Wait != nil && !m.Lost && !m.When.Plus {
@@ -202,6 +216,14 @@ func (c *checker) item(s *Step, it *item) {
 		s.Shared = true
 	case it.Steal != "":
 		s.Steal = true
+	case it.Value != nil && (it.Value.Text == nil || it.Value.Text.Text[0] != '"'):
+		word, _ := it.kind()
+		c.fault(CodeUnknownSuffix, at, "this condition needs `value` and a text in quotes", "It compares the client's copy of the value with the text.", "write `"+word+" value \"done\"`")
+	case it.Value != nil:
+		s.IfValue = &ValueTest{Text: unquote(it.Value.Text.Text), Unless: it.Value.Unless}
+	case it.Timeout:
+		c.endless(it.GiveUp.Expr, "leave `timeout` out")
+		s.GiveUp = c.number(it.GiveUp.Expr)
 	case it.GiveUp != nil:
 		if name := it.GiveUp.Expr.name(); it.GiveUp.Plus == nil && (!preposition(name) || c.f.isLet(name)) {
 			n := strings.TrimSpace(c.row.text[it.GiveUp.Pos.Offset-c.row.start.Offset : it.GiveUp.EndPos.Offset-c.row.start.Offset])
@@ -252,7 +274,7 @@ func (c *checker) item(s *Step, it *item) {
 		case "valid":
 			s.IfValid = true
 		default:
-			c.f.faultWith(CodeUnknownSuffix, c.f.wordSpan(it.If), quote(it.If.Text)+" is not a condition of the client", "`if checked` asks its last check, `if valid` its own clock.",
+			c.f.faultWith(CodeUnknownSuffix, c.f.wordSpan(it.If), quote(it.If.Text)+" is not a condition of the client", "`if checked` asks its last check, `if valid` its own clock, `if value \"x\"` its copy.",
 				didYouMean(it.If.Text, []string{"checked", "valid"}, "the resource looks with `guard version`, `guard lock` or `guard before T`; what depends on an outcome stands in a block"))
 		}
 	case it.Guard != nil:

@@ -28,6 +28,7 @@ type start struct {
 	from, to []lexer.Token // to is nil after at
 	toWord   lexer.Token
 	who      lexer.Token
+	plus     []lexer.Token // in a block: the sign before from and to; there is no who then
 }
 
 // named gives the client whose line this is, if others may have the same one.
@@ -53,9 +54,12 @@ func (at *scene) begin(r *row, n []lexer.Token) []lexer.Token {
 	}
 	head := slices.Clone(at.root.head)
 	head[0].Pos = first.Pos // the line is the one that is used
-	out := slices.Concat(head, sum(at.root.from, n))
+	out := slices.Concat(head, at.root.plus, sum(at.root.from, n))
 	if at.root.to != nil {
-		out = slices.Concat(out, []lexer.Token{at.root.toWord}, sum(at.root.to, n))
+		out = slices.Concat(out, []lexer.Token{at.root.toWord}, at.root.plus, sum(at.root.to, n))
+	}
+	if at.root.plus != nil {
+		return out
 	}
 	return append(out, at.root.who)
 }
@@ -113,6 +117,8 @@ func (w *writer) statement(s *statement, at scene) {
 		w.f.fault(CodeMisplaced, w.f.wordSpan(t.Steps.Word), "`steps` stands at the top level", "Every block of the file can use it.", "move it out of the block")
 	case t.Use != nil:
 		w.use(s, t.Use, nil, at)
+	case t.After != nil && w.f.repeats(r, t.After):
+		w.repeated(s, t.After, at)
 	case t.After != nil:
 		to := r.index(t.After.Doing.pos())
 		n := w.fill(r, 1, to, &at)

@@ -140,9 +140,11 @@ type (
 		To   *expr `parser:"'to' @@"`
 	}
 	afterLine struct {
-		Plus  *sign  `parser:"(?= '+') @@"` // +N VERB …
-		N     *expr  `parser:"@@"`
-		Doing *doing `parser:"@@"`
+		K     *expr   `parser:"('every' @@ 'from')?"` // +N VERB … or every K from +N to +N VERB …
+		Plus  *sign   `parser:"(?= '+') @@"`
+		N     *expr   `parser:"@@"`
+		To    *moment `parser:"('to' @@)?"`
+		Doing *doing  `parser:"@@"`
 	}
 	actor struct {
 		Resource *resourceWord `parser:"@@ |"` // resource, s1 s3..s5, A

@@ -32,11 +32,11 @@ var cardForms = sync.OnceValue(func() map[string]string {
 		partText: `"A"`, partJump: "+N | -N", partLose: "empty | wiped", "ttl": "ttl N | none", "on": "on s1..s3",
 		"quorum": "quorum N | answered", "give up": "give up +N", "retry": "retry every K [until T]", "wait": "wait [until T] [every K]",
 		"watchdog": "watchdog every K", "keepalive": "keepalive every K",
-		"as": `as "id"`, "if": "if checked | valid", partArrives: "arrives T | never [at s3]", partReply: "reply T | lost [from s3]",
+		"as": `as "id"`, "if": `if checked | valid | value "x"`, partArrives: "arrives T | never [at s3]", partReply: "reply T | lost [from s3]",
 		"for": "for N", "until": "until T",
 
 		"final": `final "A"`, "value": `at T value "A"`, "holds": "at T A | nobody holds", "believes": "at T A | nobody believes",
-		"never": "A never OUTCOME", "blocked": "A blocked N", "token": "A token N", "iff": "CLAIM iff CONDITION",
+		"never": "A never OUTCOME", "blocked": "A blocked [<= | >=] N", "token": "A token N", "iff": "CLAIM iff CONDITION",
 		"always": "always | sometimes | never CLAIM",
 	}
 })
@@ -96,7 +96,8 @@ func lineEntries() []CardEntry {
 			entries = append(entries, CardEntry{Form: t.form(), Means: t.means()})
 		}
 	}
-	return append(entries, CardEntry{Form: "+N VERB …", Means: "in a block: so many ticks after the outcome"})
+	return append(entries, CardEntry{Form: "+N VERB …", Means: "in a block: so many ticks after the outcome"},
+		CardEntry{Form: "every K from +N to +N VERB …", Means: "in a block: repeatedly after the outcome"})
 }
 
 func verbEntries() []CardEntry {
@@ -225,7 +226,7 @@ func claimEntries() []CardEntry {
 		entries = append(entries, e)
 	}
 	return append(entries,
-		CardEntry{Form: "at T A OUTCOME", Means: "a client heard this outcome at a tick"},
+		CardEntry{Form: "[at T] A OUTCOME", Means: "a client heard this outcome at a tick"},
 		CardEntry{Form: "LAW [N] | no LAW", Means: "the law is broken, N times; it is kept"},
 		CardEntry{Form: "CLAIM of NAME", Means: "the claim is about one lock or resource of several"},
 		CardEntry{Form: "CLAIM in N", Means: "in an explore block: in exactly so many members"})

@@ -33,7 +33,11 @@ func misfitHint(rule *verbRule, kind, text string) string {
 		return "keepalives in the background begin with `connect ttl N " + text + "`"
 	case kind == "ttl" && rule.verb == Release:
 		return "a release needs no ttl"
-	case kind == "retry":
+	case (kind == "timeout" || kind == "give up") && slices.Contains(rule.suffixes, partReply):
+		return "only `acquire` and `renew` have a timeout; for an answer that never comes, write `reply lost`"
+	case kind == "unless":
+		return "only `append`, `write` and `do` have a condition; put this step into the block of one"
+	case kind == "retry", kind == "tries":
 		return "only `acquire` is tried again; repeat another verb with `every K from T to T`"
 	case kind == partText && rule.verb == Acquire:
 		return `an owner id is written as "id"`
@@ -107,6 +111,8 @@ func (c *checker) suffixHint(rule *verbRule, it *item, isNumber bool, before *it
 	switch {
 	case isUnit(word) && before != nil:
 		return suggestion{hint: "time is counted in ticks, without a unit"}
+	case isNumber && before != nil && before.Retry != nil:
+		return suggestion{hint: "write `tries " + word + "` or `until " + word + "`"}
 	case isNumber && before != nil && before.Wait != nil:
 		return suggestion{hint: "write `wait until +" + word + "`"}
 	case isNumber && len(rule.needs) > 0 && (rule.needs[0] == "ttl" || rule.needs[0] == "for"):
@@ -130,9 +136,9 @@ func (c *checker) suffixHint(rule *verbRule, it *item, isNumber bool, before *it
 		return suggestion{hint: "write `watchdog every K`"}
 	case lower == "then":
 		return suggestion{hint: "each step has a line of its own: `at T CLIENT …`, or `+N …` in the block of the step before it"}
-	case lower == "timeout" && rule.verb != Acquire && slices.Contains(rule.suffixes, partReply):
-		return suggestion{hint: "only `acquire` has a timeout; for an answer that never comes, write `reply lost`"}
-	case rule.verb == Acquire && (lower == "timeout" || lower == "block" || lower == "blocking"):
+	case rule.verb == Acquire && slices.Contains([]string{"attempts", "retries", "times", "limit"}, lower):
+		return suggestion{hint: "write `retry every K tries N`; N includes the first attempt"}
+	case rule.verb == Acquire && (lower == "block" || lower == "blocking"):
 		return suggestion{hint: "write `retry every 1 until +N`, or with `waiting queue` `wait until +N`"}
 	case slices.Contains([]string{"lease", "expire", "expires", "duration", "seconds", "px", "ex"}, lower) && slices.Contains(rule.suffixes, "ttl"):
 		return suggestion{hint: "write `ttl N`"}

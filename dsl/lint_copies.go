@@ -164,7 +164,7 @@ func (w *copyWalk) note(s *Step, t int64, open bool) {
 	open = open || s.Persists() || len(s.Messages) > 0
 	for _, o := range s.Outcomes {
 		for _, b := range o.Steps {
-			w.note(b, w.after(t, b), open)
+			w.note(b, w.after(t, b), open || b.When.K != nil)
 		}
 	}
 }

@@ -78,7 +78,7 @@ func (w *afterlife) walk(steps []*Step, before crash) {
 		if s.When.Kind != After { // the lines of a block do not go on after a restart
 			ups = append(ups, w.restarts(s)...)
 		}
-		if t := w.earliest(s); s.Verb == Crash && s.Maybe == nil && s.When.Kind != Every && t != unknown {
+		if t := w.earliest(s); s.Verb == Crash && s.Maybe == nil && s.When.K == nil && t != unknown {
 			crashes = append(crashes, crash{t: t, said: t, step: s})
 		}
 	}
@@ -88,7 +88,7 @@ func (w *afterlife) walk(steps []*Step, before crash) {
 			continue
 		}
 		last := t
-		if s.When.Kind == Every {
+		if s.When.K != nil {
 			last = w.ev.value(s.When.To)
 		}
 		down, next := crash{t: math.MaxInt64}, before

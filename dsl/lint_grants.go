@@ -89,7 +89,7 @@ func (w *holderWalk) follow(s *Step, t int64) bool {
 		return false
 	}
 	if !anyStep([]*Step{s}, movesLock) {
-		if s.Verb.Writes() && !s.IfCheck && !s.IfValid {
+		if s.Verb.Writes() && !s.conditional() {
 			w.warn(s)
 		}
 		return true
@@ -168,7 +168,7 @@ func (w *holderWalk) end(s *Step, start int64) int64 {
 				continue
 			}
 			n := w.value(b.When.At)
-			plain := b.Verb == Release && b.As == "" && len(b.Messages) == 0 && !anyNested(b, movesLock) && slices.Contains(o.Words, "granted")
+			plain := b.Verb == Release && b.When.K == nil && b.As == "" && len(b.Messages) == 0 && !anyNested(b, movesLock) && slices.Contains(o.Words, "granted")
 			if !plain || released || n == unknown || start+n > until { // a late release may free a later grant
 				return unknown
 			}

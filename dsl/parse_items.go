@@ -19,6 +19,7 @@ type (
 		Shared   string       // shared
 		Steal    string       // steal
 		GiveUp   *moment      // give up +N
+		Timeout  bool         // GiveUp is spelled timeout N
 		Afresh   string       // afresh
 		Retry    *retry       // retry every K [until T]
 		Wait     *wait        // wait [until T] [every K], in any order
@@ -26,6 +27,7 @@ type (
 		As       *ownerID     // as "id"
 		Recreate string       // recreate
 		If       *word        // if checked, if valid
+		Value    *valueTest   // if value "x", unless value "x"
 		Guard    *guard       // guard before T, guard version, guard lock
 		Arrives  *message     // arrives T or never [at s3]
 		Reply    *message     // reply T or lost [from s3]
@@ -42,6 +44,10 @@ type (
 	suffixValue struct {
 		Word string
 		N    *expr
+	}
+	valueTest struct {
+		Unless bool
+		Text   *ownerID // nil if it is missing
 	}
 	ttl struct {
 		None string
@@ -115,7 +121,7 @@ func (it *item) Parse(lex *lexer.PeekingLexer) error {
 	case "+", "-", "any":
 		it.Jump = new(jump)
 		err = it.Jump.Parse(lex)
-	case "ttl", "on", "quorum", "give", "retry", "wait", "as", "if", "guard", "arrives", "reply", "for", "until", "to", "rate":
+	case "ttl", "on", "quorum", "give", "timeout", "unless", "retry", "wait", "as", "if", "guard", "arrives", "reply", "for", "until", "to", "rate":
 		lex.Next()
 		err = it.parseRest(lex, first.Value)
 	default:
@@ -164,6 +170,11 @@ func (it *item) parseRest(lex *lexer.PeekingLexer, first string) (err error) {
 		if err = expect(lex, "up"); err == nil {
 			it.GiveUp, err = parseMoment(lex)
 		}
+	case "timeout":
+		it.Timeout = true
+		it.GiveUp, err = parseMoment(lex)
+	case "unless":
+		it.Value = parseValueTest(lex, true)
 	case "retry":
 		it.Retry = new(retry)
 		if it.Retry.K, err = parseEvery(lex); err == nil && skip(lex, "until") {
@@ -178,6 +189,10 @@ func (it *item) parseRest(lex *lexer.PeekingLexer, first string) (err error) {
 		}
 		it.As = &ownerID{Pos: t.Pos, Text: lex.Next().Value}
 	case "if":
+		if lex.Peek().Value == "value" {
+			it.Value = parseValueTest(lex, false)
+			return nil
+		}
 		it.If, err = parseWord(lex, "Word")
 	case "guard":
 		it.Guard = new(guard)
@@ -200,6 +215,20 @@ func (it *item) parseRest(lex *lexer.PeekingLexer, first string) (err error) {
 		it.Rate, err = parseExpr(lex)
 	}
 	return err
+}
+
+// parseValueTest parses `value "x"`. It skips the rest of a malformed step, so that the checker can show the right form.
+func parseValueTest(lex *lexer.PeekingLexer, unless bool) *valueTest {
+	v := &valueTest{Unless: unless}
+	if skip(lex, "value") && (lex.Peek().Type == tokString || lex.Peek().Type == tokIdent) {
+		t := lex.Next()
+		v.Text = &ownerID{Pos: t.Pos, Text: t.Value}
+		return v
+	}
+	for t := lex.Peek(); !t.EOF() && t.Type != tokNewline && t.Value != "{"; t = lex.Peek() {
+		lex.Next()
+	}
+	return v
 }
 
 func parseWait(lex *lexer.PeekingLexer) (*wait, error) {

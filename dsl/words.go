@@ -47,7 +47,7 @@ func statementWords() []string {
 
 // suffixWords can stand after a verb.
 func suffixWords() []string {
-	words := []string{"ttl", "shared", "on", "quorum", "steal", "give up", "retry", "wait", "watchdog", "as", "recreate", "if", "guard", "arrives", "reply", "for", "until", "from", "stop", "empty", "wiped", "frozen", "rate", "afresh"}
+	words := []string{"ttl", "shared", "on", "quorum", "steal", "give up", "timeout", "retry", "wait", "watchdog", "as", "recreate", "if", "unless", "guard", "arrives", "reply", "for", "until", "from", "stop", "empty", "wiped", "frozen", "rate", "afresh"}
 	for _, page := range numberSuffixTopics() {
 		words = append(words, page.name)
 	}

@@ -151,6 +151,10 @@ func (f *file) markSubjects(tokens []lexer.Token) {
 			continue
 		}
 		for i := range tokens {
+			// An argument shows that it is the suffix: `timeout timeout` passes a parameter.
+			if tokens[i].Value == first && second == "" && i+2 < len(tokens) && (tokens[i+2].Type == tokInt || tokens[i+2].Value == first || tokens[i+2].Value == "value") {
+				continue
+			}
 			// The second word of a suffix, which follows white space, settles it.
 			if tokens[i].Value == first && (second == "" || i+2 >= len(tokens) || tokens[i+2].Value != second) {
 				tokens[i].Pos.Filename = declaredMark

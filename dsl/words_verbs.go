@@ -78,14 +78,14 @@ func numberSuffixTopics() []topic {
 
 var verbRules = [...]verbRule{
 	{verb: Acquire, by: byClient, of: ofLocks, outcomes: []string{"granted", "denied"},
-		suffixes: []string{"ttl", "shared", "on", "quorum", "steal", "give up", "retry", "tries", "wait", "watchdog", "as", "afresh", partArrives, partReply},
+		suffixes: []string{"ttl", "shared", "on", "quorum", "steal", "give up", "timeout", "retry", "tries", "wait", "watchdog", "as", "afresh", partArrives, partReply},
 		needs:    []string{"ttl"}, needHint: "write `acquire ttl 10`; `ttl none` never ends",
 		page: topic{what: "ask the servers for a lease",
 			text:    "A quorum of votes is the grant, and the highest vote is its token. Without `retry` it asks once.",
 			example: "at 0 A acquire ttl 10\nat 5 B acquire ttl 10 retry every 1 {\n  +1  read\n}\n\nexpect at 0  A granted\nexpect at 10 B granted\n",
 			see:     "ttl retry watchdog granted denied"}},
 	{verb: Renew, by: byClient, of: ofLock, outcomes: []string{"renewed", "lost", "unheard"},
-		suffixes: []string{"ttl", "as", "recreate", partArrives, partReply},
+		suffixes: []string{"ttl", "as", "recreate", "give up", "timeout", partArrives, partReply},
 		needs:    []string{"ttl"}, needHint: "write `renew ttl 10`",
 		page: topic{what: "move the end of one's own leases",
 			text:    "A quorum of living leases makes it good. A lease that is over cannot be renewed; `recreate` takes missing ones again, with a new token.",
@@ -102,21 +102,21 @@ var verbRules = [...]verbRule{
 			example: "initial \"x\"\n\nat 0 A acquire ttl 10\nat 1 A read\nat 2 A append \"A\"\n\nexpect final \"xA\"\n",
 			see:     "append lost-update guard"}},
 	{verb: Append, by: byClient, of: toResource, outcomes: []string{"accepted", "rejected", "unheard"},
-		suffixes: []string{partText, "if", "guard", partArrives, partReply},
+		suffixes: []string{partText, "if", "unless", "guard", partArrives, partReply},
 		needs:    []string{partText}, needHint: "write what is appended in quotes: `append \"A\"`",
 		page: topic{what: "write the client's copy with a text after it",
 			text:    "This is a read-modify-write. The copy is from the client's last read, or from its own last accepted write.",
 			example: "at 0 A acquire ttl 10\nat 1 A read\nat 2 A append \"A\"\nat 3 A append \"B\"\n\nexpect final \"AB\"\n",
 			see:     "read write lost-update"}},
 	{verb: Write, by: byClient, of: toResource, outcomes: []string{"accepted", "rejected", "unheard"},
-		suffixes: []string{partText, "if", "guard", partArrives, partReply},
+		suffixes: []string{partText, "if", "unless", "guard", partArrives, partReply},
 		needs:    []string{partText}, needHint: "write what is written in quotes: `write \"x\"`",
 		page: topic{what: "write a text, whatever was read",
 			text:    "It replaces the value on purpose, so it can make no update vanish in the sense of `lost-update`.",
 			example: "at 0 A acquire ttl 10\nat 1 A write \"x\"\n\nexpect final \"x\"\nexpect writes 1\n",
 			see:     "append guard if"}},
 	{verb: Do, by: byClient, of: toResource, outcomes: []string{"done", "rejected", "unheard"},
-		suffixes: []string{partText, "if", "guard", partArrives, partReply},
+		suffixes: []string{partText, "if", "unless", "guard", partArrives, partReply},
 		needs:    []string{partText}, needHint: "write the name of the effect in quotes: `do \"invoice 7\"`",
 		page: topic{what: "have something done that cannot be taken back",
 			text:    "A mail, a charge, a job that is started. The resource carries it out and keeps its value as it is. It carries the client's token as a write does. Two effects with one name are the same one.",
@@ -235,7 +235,7 @@ func outcomesOf(rule *verbRule, s *Step) []string {
 		return nil
 	}
 	out := slices.Clone(rule.outcomes)
-	if s.IfCheck || s.IfValid {
+	if s.conditional() {
 		out = append(out, "skipped")
 	}
 	if s.Watchdog != nil || s.Verb == Acquire && s.TTL == nil { // a lock is also lost with its session

@@ -61,7 +61,7 @@ func (g Guard) Words() []string {
 
 // Guard gives the guard that refused a write; "" for another reason.
 func (r Reason) Guard() string {
-	if r < ReasonVersion {
+	if r < ReasonVersion || r == ReasonValue {
 		return ""
 	}
 	return guards[r-ReasonVersion].word

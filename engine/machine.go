@@ -172,6 +172,10 @@ func (w *World) outcome(step int32, o Outcome) {
 		for i := blk.Steps.Lo; i < blk.Steps.Hi; i++ {
 			n := &w.p.Steps[i]
 			it := Item{Tick: w.Now.Tick + n.At, Line: n.Line, Server: None, Client: n.Client, Of: i, Arg: w.Clients[n.Client].Life}
+			if n.K > 0 {
+				w.pushSeries(it, n)
+				continue
+			}
 			if n.Hole != 0 && w.walker != nil {
 				late, open := w.walker.Late(n.Hole - 1)
 				if it.Tick += late; open {

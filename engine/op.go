@@ -45,7 +45,7 @@ type Op struct {
 	Place  int32 // its place in a queue, in the record; None without
 	Looks  bool  // acquire that waits: a look sends it now, so neither it nor an answer at this moment is late or lost
 
-	GaveUp  bool // acquire: its client stopped waiting
+	GaveUp  bool // acquire, renew: its client stopped waiting
 	Decided bool
 	nested  bool // release: as in Ask
 	Outcome Outcome

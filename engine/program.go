@@ -282,8 +282,8 @@ type Step struct {
 	Lock   int32 // which it is about; of reads and writes the one that guards the resource
 	Of     int32 // reads, writes, forget: the resource
 	At     Tick  // Once: the tick; Every: the first tick; AfterOutcome: the offset
-	K      Tick  // Every: the distance
-	Last   Tick  // Every: no firing after it
+	K      Tick  // Every: the distance; AfterOutcome: likewise, or 0 to fire once
+	Last   Tick  // with K: no firing after this tick or offset
 
 	TTL        Tick // Forever for "ttl none"
 	Servers    Span // into ServerIDs: acquire: asked (empty: all); server verbs: who; cut, heal: from whom
@@ -293,7 +293,7 @@ type Step struct {
 	Shared     bool // acquire: beside others who share the lock
 	Steal      bool // acquire: take leases that live, too
 	Afresh     bool // acquire: forget first what was seen of others' leases (judge observed)
-	GiveUp     Tick // acquire: its client stops waiting for answers so many ticks after the send; 0: never
+	GiveUp     Tick // acquire, renew: its client stops waiting for answers so many ticks after the send; 0: never
 	Retry      Tick // 0: none
 	Tries      Tick // the most attempts of a retry; 0: no limit
 	RetryUntil Tick // Forever: to the horizon
@@ -307,6 +307,7 @@ type Step struct {
 	Recreate   bool
 	Text       int32 // into Texts; do: into Effects
 	If         Cond
+	IfValue    ValueTest
 	Guards     Guard
 	Before     Tick
 	BeforePlus bool

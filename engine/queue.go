@@ -119,7 +119,7 @@ func (w *World) Remove(at int) Item {
 // again queues the next firing of an every line.
 func (w *World) again(it *Item) {
 	s := &w.p.Steps[it.Of]
-	if next := it.Tick + s.K; next <= s.Last {
+	if next := it.Tick + s.K; next <= s.Last && s.Repeat == Every {
 		put := *it
 		put.Tick = next
 		w.Push(put)

@@ -245,6 +245,9 @@ func (r Reason) String() string {
 	if int(r) < len(words) {
 		return words[r]
 	}
+	if r == ReasonValue {
+		return "value condition"
+	}
 	return "guard " + r.Guard()
 }
 

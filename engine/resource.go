@@ -38,6 +38,8 @@ func (w *World) write(i int32) {
 		reason = ReasonUnchecked
 	case s.If == CondValid && (c.ValidUntil == NoLease || w.Clients[s.Client].Clock.At(w.Now.Tick) >= c.ValidUntil):
 		reason = ReasonInvalid
+	case s.IfValue.Set && w.copyMatches(s) == s.IfValue.Unless:
+		reason = ReasonValue
 	}
 	if reason != ReasonNone {
 		w.event(Event{Verb: s.Verb, Outcome: Skipped, Client: s.Client, Step: i, Line: s.Line, Sent: w.Now.Tick, Heard: w.Now.Tick,

@@ -81,6 +81,8 @@ func (w *World) ofOldLife(it *Item) bool {
 	case ItemStep:
 		s := &w.p.Steps[it.Of]
 		return (s.Repeat == AfterOutcome || s.At != it.Tick) && it.Arg != life
+	case ItemEvery:
+		return w.p.Steps[it.Of].Repeat == AfterOutcome && it.Arg != life
 	case ItemPoll, ItemLook, ItemLeave:
 		return w.Trials[it.Of].Life != life
 	case ItemReply, ItemSilent, ItemGiveUp:

@@ -159,10 +159,10 @@ func (b *Binder) checkSchedule() engine.Tick {
 			continue
 		}
 		final := s.At + b.reach(s.Hole)
-		if s.Repeat == engine.Every {
+		if c.src.When.K != nil {
 			if s.Last < s.At {
 				b.faults.add(dsl.CodeEmptyEvery, c.src.When.To.Span(), fmt.Sprintf("from %s to %s is empty", b.time(s.At), b.time(s.Last)), "The line would never be done.",
-					b.exclude("", []int32{c.step}, compare(c.src.When.To, ">=", c.src.When.From)))
+					b.exclude("", []int32{c.step}, compare(c.src.When.To, ">=", firstTick(c.src))))
 				b.bad[c.step] = true
 				continue
 			}

@@ -175,10 +175,10 @@ func (b *Binder) firings(upTo int) dsl.Expr {
 	for i := range b.plan.checks[:upTo+1] {
 		c := &b.plan.checks[i]
 		w := &c.src.When
-		if w.Kind != dsl.Every {
+		if w.K == nil {
 			continue
 		}
-		n := apply(apply(apply(w.To, "-", w.From), "/", w.K), "+", num(1))
+		n := apply(apply(apply(w.To, "-", firstTick(c.src)), "/", w.K), "+", num(1))
 		for _, l := range b.plan.family.lines {
 			if l.steps.Lo <= c.step && c.step < l.steps.Hi {
 				n = apply(&dsl.Ref{Name: b.plan.family.holes[l.hole].Name}, "*", n)
@@ -195,7 +195,7 @@ func (b *Binder) unnamedEvery(upTo int) []int32 {
 	for i := range b.plan.checks[:upTo+1] {
 		c := &b.plan.checks[i]
 		for _, l := range b.plan.family.lines {
-			if _, named := b.sc.maybes[b.plan.family.holes[l.hole].Name]; !named && c.src.When.Kind == dsl.Every && l.steps.Lo <= c.step && c.step < l.steps.Hi {
+			if _, named := b.sc.maybes[b.plan.family.holes[l.hole].Name]; !named && c.src.When.K != nil && l.steps.Lo <= c.step && c.step < l.steps.Hi {
 				out = append(out, c.step)
 			}
 		}

@@ -230,6 +230,9 @@ func (sh *shaper) step(s *dsl.Step, i, client int32) {
 	case s.IfValid:
 		out.If = engine.CondValid
 	}
+	if v := s.IfValue; v != nil {
+		out.IfValue = engine.ValueTest{Set: true, Unless: v.Unless, Text: intern(&sh.prog.Texts, sh.texts, v.Text)}
+	}
 	for _, g := range engine.Guards() {
 		if s.HasGuard(g.String()) {
 			out.Guards |= g

@@ -30,7 +30,8 @@ func Mergeable(p *engine.Program) bool {
 		}
 	}
 	for i := range p.Steps {
-		if s := &p.Steps[i]; mergedSteps.Unsupported(p, s) != "" || s.If > engine.CondValid || s.Restart > engine.RestartWiped {
+		if s := &p.Steps[i]; mergedSteps.Unsupported(p, s) != "" || s.If > engine.CondValid || s.Restart > engine.RestartWiped ||
+			s.Repeat == engine.AfterOutcome && s.Repeats() {
 			return false
 		}
 	}

@@ -57,6 +57,15 @@ expect writes 0                # got: there are 2
 expect wasted 0                # ok
 expect wasted 3                # got: there are 0
 expect idle 0                  # ok
+expect B granted               # ok
+expect B denied                # got: B is never denied
+expect grants >= 2             # ok
+expect grants > 2              # got: there are 2
+expect grants < 2              # got: there are 2
+expect writes <= 2             # ok
+expect grants >= 0             # vacuous: the number is never negative
+expect effects <= 1            # vacuous: the schedule has no step that it counts
+expect done-twice <= 1         # vacuous: no effect was asked for twice
 expect idle 2                  # got: the lock was idle for 0
 expect stale-write 1           # ok
 expect stale-write             # ok
@@ -213,6 +222,11 @@ expect final "b\n\\"          # got: the final value is "a\"b\n\\"
 expect final "xa\"b\n\\"      # got: the final value is "a\"b\n\\"
 expect final ""               # got: the final value is "a\"b\n\\"
 `},
+	{"a bound on a wait needs a grant", `
+at 0 A acquire ttl 5
+at 1 B acquire ttl 5
+expect B blocked <= 30  # got: B was never granted
+`},
 	{"a watchdog renews", `
 at 0 A acquire ttl 5 watchdog every 2
 at 9 A release
@@ -351,6 +365,26 @@ func TestPickRuns(t *testing.T) {
 		}
 		if strings.Join(got, " ") != tt.want {
 			t.Errorf("%v gives %v", tt.names, got)
+		}
+	}
+}
+
+func TestInequalitiesInFamilies(t *testing.T) {
+	for claim, want := range map[string]string{
+		"B granted in >= 2":    "ok",
+		"B granted in > 2":     "got: holds in 2 of 6 members",
+		"B granted in < 2":     "got: holds in 2 of 6 members",
+		"B granted in <= 6":    "vacuous: " + fewMembers.String(),
+		"B granted in >= 0":    "vacuous: " + neverNegative.String(),
+		"always grants >= 1":   "ok",
+		"never grants < 0":     "vacuous: " + neverNegative.String(),
+		"never B renewed":      "vacuous: " + noSuchStep.String(),
+		"never overlap > 1":    "ok",
+		"never done-twice > 1": "vacuous: " + noSameEffect.String(),
+	} {
+		e := exploreText(t, "explore \"e\" {\nat 0 A acquire ttl 5\nat any 1..6 B acquire ttl 5\nexpect "+claim+"\n}\n", Options{Jobs: 1})
+		if got := verdict(&e.Claims[0]); got != want {
+			t.Errorf("%s: %q, want %q", claim, got, want)
 		}
 	}
 }

@@ -228,7 +228,7 @@ func (j *judge) possible(e *engine.Event, o engine.Outcome) bool {
 	case engine.Yes, engine.No:
 		return e.Verb == engine.Check
 	case engine.Skipped:
-		return write && j.rec.Program.Steps[e.Step].If != engine.CondNone
+		return write && j.rec.Program.Steps[e.Step].Conditional()
 	case engine.HeardRead:
 		return e.Verb == engine.Read
 	case engine.Unheard:

@@ -21,6 +21,9 @@ func stepArgs(p *engine.Program, s *engine.Step) Fields {
 	case engine.Append, engine.Write, engine.Do:
 		f.text("text", abbreviate(p.TextOf(s)))
 		f.text("if", [...]string{"", "checked", "valid"}[s.If])
+		if v := s.IfValue; v.Set {
+			f.text(v.Keyword()+"-value", "="+abbreviate(p.Texts[v.Text])) // the sign keeps an empty text from being omitted
+		}
 		for _, guard := range s.Guards.Words() {
 			if guard == engine.GuardBefore.String() {
 				guard += " " + when(p, s.Before, s.BeforePlus)
@@ -55,7 +58,7 @@ func stepArgs(p *engine.Program, s *engine.Step) Fields {
 	for _, m := range p.Messages[s.Messages.Lo:s.Messages.Hi] {
 		f = append(f, messageArg(p, m))
 	}
-	if s.Repeat == engine.Every {
+	if s.Repeats() {
 		f.time("every", s.K, p.Millis)
 	}
 	return f

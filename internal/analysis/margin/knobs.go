@@ -161,7 +161,7 @@ func (s *scan) addKnob(p numbers.Place, value engine.Tick) {
 	}
 	at := (*p.Expr).Span().Start
 	exprs := []*dsl.Expr{p.Expr}
-	if p.Kind == numbers.From || p.Step.When.Kind == dsl.Every && p.Kind == numbers.Offset {
+	if p.Kind == numbers.From || p.Step.When.K != nil && p.Kind == numbers.Offset {
 		exprs = append(exprs, &p.Step.When.To)
 	}
 	key := origin{p.Kind, value, at.Line, at.Col}

@@ -102,7 +102,7 @@ func outcomeQuestion(h *run.Happening, text string) *Question {
 		right = engine.Denied
 	}
 	choices := dsl.VerbOutcomes(e.Verb.String())
-	if h.By.Step(e.Step).If != engine.CondNone {
+	if h.By.Step(e.Step).Conditional() {
 		choices = append(choices, engine.Skipped.String())
 	}
 	choices = slices.DeleteFunc(choices, func(c string) bool { return c == engine.Unheard.String() }) // the line itself says so
@@ -131,7 +131,7 @@ func valueQuestion(h *run.Happening, values map[*run.Teller]string) *Question {
 		}
 	}
 	choices := []string{stays(engine.Rejected)}
-	if t.Step(e.Step).If != engine.CondNone {
+	if t.Step(e.Step).Conditional() {
 		choices = append(choices, stays(engine.Skipped))
 	}
 	for _, value := range accepted {

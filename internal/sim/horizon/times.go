@@ -121,6 +121,9 @@ func (t *times) length(p *engine.Program, s *engine.Step) (length engine.Tick, w
 		var offset engine.Tick
 		for i := b.Steps.Lo; i < b.Steps.Hi; i++ {
 			inner, innerWaits := t.length(p, &p.Steps[i])
+			if innerWaits || t.pauses {
+				inner = product(inner, firings(&p.Steps[i]))
+			}
 			offset = max(offset, lastFiring(p, &p.Steps[i]))
 			length, waiting = min(length+inner, ceiling), waiting || innerWaits
 		}
@@ -157,7 +160,7 @@ func delayOf(p *engine.Program, s *engine.Step) engine.Tick {
 }
 
 func firings(s *engine.Step) engine.Tick {
-	if s.Repeat != engine.Every || s.Last < s.At {
+	if !s.Repeats() || s.Last < s.At {
 		return 1
 	}
 	return (s.Last-s.At)/s.K + 1

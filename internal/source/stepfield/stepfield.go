@@ -82,16 +82,21 @@ var fields = [NumKinds]Field{
 		slot:  func(s *dsl.Step) slot { return only(s.When.Kind == dsl.At, plain(&s.When.At)) },
 		value: func(s *engine.Step) *engine.Tick { return &s.At }},
 	Offset: {Words: "after", Measure: Duration, Noun: "the tick", Hint: startHint, Plus: true,
-		slot:  func(s *dsl.Step) slot { return only(s.When.Kind == dsl.After, plain(&s.When.At)) },
+		slot:  func(s *dsl.Step) slot { return only(s.When.Kind == dsl.After && s.When.K == nil, plain(&s.When.At)) },
 		value: func(s *engine.Step) *engine.Tick { return &s.At }},
 	Interval: {Words: "every", Measure: Duration, Min: 1, Hint: periodHint,
 		slot:  func(s *dsl.Step) slot { return plain(&s.When.K) },
 		value: func(s *engine.Step) *engine.Tick { return &s.K }},
 	From: {Words: "from", Measure: Instant, Noun: "the tick", Hint: startHint,
-		slot:  func(s *dsl.Step) slot { return plain(&s.When.From) },
+		slot: func(s *dsl.Step) slot {
+			if s.When.Kind == dsl.After {
+				return only(s.When.K != nil, slot{&s.When.At, true})
+			}
+			return plain(&s.When.From)
+		},
 		value: func(s *engine.Step) *engine.Tick { return &s.At }},
 	To: {Words: "to", Measure: Instant, Noun: "the last tick",
-		slot:  func(s *dsl.Step) slot { return plain(&s.When.To) },
+		slot:  func(s *dsl.Step) slot { return slot{&s.When.To, s.When.Kind == dsl.After} },
 		value: func(s *engine.Step) *engine.Tick { return &s.Last }},
 	TTL: {Words: "ttl", Measure: Duration, Noun: "the ttl", Hint: "a lease that is over at once has `ttl 0`",
 		slot:  func(s *dsl.Step) slot { return plain(&cmp.Or(s.TTL, &noTTL).N) },

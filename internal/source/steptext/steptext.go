@@ -37,6 +37,9 @@ func (p Printer) Line(s *engine.Step, subject string) string {
 	var when string
 	switch s.Repeat {
 	case engine.AfterOutcome:
+		if s.K > 0 {
+			return p.number("every ", stepfield.Interval, s) + p.number(" from +", stepfield.From, s) + p.number(" to +", stepfield.To, s) + " " + p.Action(s, subject)
+		}
 		return p.number("+", stepfield.Offset, s) + " " + p.Action(s, subject)
 	case engine.Every:
 		when = p.number("every ", stepfield.Interval, s) + p.number(" from ", stepfield.From, s) + p.number(" to ", stepfield.To, s)
@@ -104,6 +107,9 @@ func (p Printer) arguments(s *engine.Step) string {
 		return p.ttl(s) + word(s.Recreate, " recreate")
 	case engine.Append, engine.Write, engine.Do:
 		text := [...]string{"", " if checked", " if valid"}[s.If]
+		if v := s.IfValue; v.Set {
+			text += " " + v.Keyword() + " value " + p.Quote(p.Program.Texts[v.Text])
+		}
 		for _, guard := range s.Guards.Words() {
 			if text += " guard " + guard; guard == engine.GuardBefore.String() {
 				text += p.number(" "+word(s.BeforePlus, "+"), stepfield.Before, s)

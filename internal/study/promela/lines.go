@@ -105,6 +105,7 @@ var featureWords = map[feature.Name]string{
 	"K": "every", "Messages": "a message that takes time or is lost", "Shared": "an acquire that shares the lock",
 	"Steal": "an acquire that steals", "Wait": "an acquire that waits in a queue", "GiveUp": "a client that gives up waiting",
 	"Quorum": "an acquire with a quorum of its own", "Watchdog": "a watchdog", "As": `an owner id of its own (as "…")`,
+	"Tries": "a number of tries", "IfValue": "a condition on the value",
 	"InSession": "a session", "Frozen": "a clock that stands while its server is down",
 }
 
