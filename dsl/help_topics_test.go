@@ -66,7 +66,7 @@ func TestTopicOf(t *testing.T) {
 			t.Errorf("%q: %q, want %q", words, page.Code, want)
 		}
 	}
-	if p, _ := TopicOf("acquire"); !strings.Contains(p.Text, "Outcomes: granted, denied.") || !strings.Contains(p.Text, "What may follow: ttl, shared, on, quorum, steal, give up, retry") {
+	if p, _ := TopicOf("acquire"); !strings.Contains(p.Text, "Outcomes: granted, denied.") || !strings.Contains(p.Text, "What may follow: ttl, shared, on, quorum, steal, give up, timeout, retry") {
 		t.Errorf("acquire:\n%s", p.Text)
 	}
 	if p, _ := TopicOf("fencing"); !strings.Contains(p.Text, "It takes `off`, `on` or `strict`. The default is `off`.") {
