@@ -15,7 +15,7 @@ func soundProgram(seed uint64) *engine.Program {
 	extras := []randprog.Features{0, randprog.Shares, randprog.Queues, randprog.Shares | randprog.Queues}
 	p := randprog.New(seed, randprog.Settings|randprog.Policies|randprog.Renewals|randprog.Faults|extras[seed%4])
 	set := &p.Settings
-	set.Servers, set.Quorum, set.Judge, set.OwnerCheck, set.Horizon = 1, 1, engine.JudgeServer, true, 400
+	set.Servers, set.Quorum, set.Judge, set.OwnerCheck, set.Horizon = 1, 1, engine.JudgeServer, true, 120
 	clear(p.ServerIDs)
 	harmful := []engine.Verb{engine.Pause, engine.Assume, engine.Check, engine.ServerRestart, engine.ServerRevoke}
 	for i := range p.Steps {
@@ -24,16 +24,18 @@ func soundProgram(seed uint64) *engine.Program {
 			s.Verb = engine.ResourceForget
 		}
 		s.Owner, s.Steal, s.Servers = s.Client, false, engine.Span{}
+		s.TTL = max(s.TTL, 1) // a lease of no tick is over before its client hears of it
 	}
 	return p
 }
 
 func TestADeadlineWithinTheTTLPreventsDoubleBelief(t *testing.T) {
-	without := 0
+	needed := false
 	for seed := range uint64(effort.Of(40_000)) {
 		p := soundProgram(seed)
-		p.Settings.Deadline = engine.DeadlineOff
-		without += int(Judge(engine.Run(p)).Counts[DoubleBelief])
+		if p.Settings.Deadline = engine.DeadlineOff; !needed {
+			needed = Judge(engine.Run(p)).Counts[DoubleBelief] > 0
+		}
 
 		p.Settings.Deadline = []engine.Deadline{engine.DeadlineTTL, engine.DeadlineEarly}[seed/4%2]
 		rep := Judge(engine.Run(p))
@@ -43,7 +45,7 @@ func TestADeadlineWithinTheTTLPreventsDoubleBelief(t *testing.T) {
 			}
 		}
 	}
-	if without == 0 {
+	if !needed {
 		t.Error("no program needs the deadline")
 	}
 }

@@ -55,7 +55,7 @@ func (c *checker) lateLines() {
 func (c *checker) meansLate(sc *scope, roots []*Step) bool {
 	leases, swept := c.word(sc, "leases")
 	judge, judged := c.word(sc, "judge")
-	if leases == "off" || swept || judge != "server" || judged {
+	if leases == "off" || swept || judge != "server" || judged || c.changes(sc, "ttl-factor", "restart-leases") {
 		return true
 	}
 	if slices.ContainsFunc(roots, func(s *Step) bool { return len(s.Actor.Servers) > 0 && s.Verb == Clock }) {

@@ -83,7 +83,7 @@ func (w *World) queueTimer(id int32) {
 		return
 	}
 	t.queued, t.pending = at, true
-	w.Push(Item{Tick: at, Server: None, Client: None, Kind: ItemDeadline, Of: id})
+	w.Push(Item{Tick: at, Line: -1, Server: None, Client: None, Kind: ItemDeadline, Of: id})
 }
 
 // reclockTimers looks at a client's deadlines again after its clock changed.

@@ -18,7 +18,7 @@ const (
 	ItemLeave                    // a trial's client stops standing in the queue
 	ItemTurn                     // a lock's queue is looked at, before any line of the tick has its turn
 	ItemOver                     // the places in queues of a session that may be over are looked at, as early
-	ItemDeadline                 // a renewal deadline may have passed, as early
+	ItemDeadline                 // a renewal deadline may have passed; it comes before all of these
 	ItemWatch                    // a watched lease may have expired, as early
 	ItemDetect                   // a queued operation is checked for a deadlock, as early
 )

@@ -127,6 +127,8 @@ func (w *World) stirs(it *Item) bool {
 		default:
 			return !v.AtResource()
 		}
+	case ItemDeadline: // every holder whose deadline is in this tick gives up before a lock passes on
+		return len(w.Queue) == 0 || w.Queue[0].Kind != ItemDeadline || w.Queue[0].Tick > it.Tick
 	case ItemLand, ItemReply, ItemSilent:
 		return !w.Ops[it.Of].Verb.AtResource()
 	}

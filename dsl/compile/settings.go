@@ -107,7 +107,7 @@ func (l *landing) value(name string, from reflect.Value) Value {
 			word = 1 - l.on
 		}
 	}
-	if word < 0 && l.words > 0 && from.Field(l.number).Int() == 0 {
+	if word < 0 && l.words > 0 && (l.number < 0 || from.Field(l.number).Int() == 0) {
 		word = 0 // a count that is off
 	}
 	if l.number >= 0 && (word < 0 || word == l.words || word == l.on && from.Field(l.number).Int() != 0) {

@@ -19,9 +19,12 @@ func random(seed uint64) *engine.Program {
 	features := []randprog.Features{
 		randprog.Renewals, randprog.All, randprog.All | randprog.Queues, randprog.All | randprog.Sessions | randprog.Queues,
 		randprog.All | randprog.Locks, randprog.All | randprog.Walked | randprog.Shares | randprog.Effects,
-		randprog.All | randprog.Policies, randprog.All | randprog.Policies | randprog.Sessions | randprog.Queues,
 	}
-	return randprog.New(seed, features[seed%uint64(len(features))])
+	f := features[seed%uint64(len(features))]
+	if seed%5 == 0 {
+		f |= randprog.Policies
+	}
+	return randprog.New(seed, f)
 }
 
 // scale multiplies every time in v. Reflection keeps it complete when a step gains a field.
