@@ -41,7 +41,7 @@ func (r *Run) Remedies() []Remedy {
 	var found []Remedy
 	for _, m := range remediesFor(r.Audit) {
 		if q := *p; m.apply(&q) {
-			if again, _ := r.Rerun(&q); again != nil && harmless(&again.Audit.Counts) {
+			if again, _ := r.Rerun(&q); again != nil && cures(r.Audit, again.Audit) {
 				found = append(found, m)
 			}
 		}
@@ -93,6 +93,13 @@ func guardEvery(p *engine.Program, verb engine.Verb, g engine.Guard) {
 			p.Steps[i].Guards |= g
 		}
 	}
+}
+
+// cures reports whether a rerun is harmless and still makes progress: a run in which nothing gets done is trivially safe.
+func cures(before, after *audit.Report) bool {
+	stalls := after.Grants == 0 && before.Grants > 0 || after.Writes == 0 && before.Writes > 0 || after.Effects == 0 && before.Effects > 0 ||
+		after.Counts[audit.Deadlock] > before.Counts[audit.Deadlock] || after.Counts[audit.Starvation] > before.Counts[audit.Starvation]
+	return !stalls && harmless(&after.Counts)
 }
 
 func harmless(n *[audit.NumLaws]int64) bool {

@@ -14,12 +14,12 @@ func (t *Teller) account() string {
 	if t.Record.Limit != engine.NoLimit {
 		return t.Verdict()
 	}
-	return words.Join([]string{t.effects(), t.data(), t.blame(), t.waiting(), t.cutoff}, " ")
+	return t.compose(t.data(), t.blame()).text
 }
 
 // data says what the final value is and how it came about.
 func (t *Teller) data() string {
-	if t.Record.Program.OnlyEffects() {
+	if !t.writesValue() {
 		return t.lastHeldBack()
 	}
 	final := t.finalValue()
@@ -29,7 +29,7 @@ func (t *Teller) data() string {
 	case facts.Lost:
 		return t.forgotten(final, o.Finding)
 	case facts.Refused:
-		return t.refused(final, o.Write)
+		return t.refused(final, o.Write) + t.refusedCopy(o.Write)
 	}
 	return words.Join([]string{t.quietData(), t.lastHeldBack()}, " ")
 }
@@ -46,7 +46,7 @@ func (t *Teller) quietData() string {
 	case t.Audit.Writes == 0 && t.NeverLanded():
 		return "No write landed. " + final + ", as at the start."
 	case t.Audit.Writes == 0:
-		return words.Join([]string{"Nothing was written. " + final + ", as at the start.", t.leaks()}, " ")
+		return "No write was sent. " + final + ", as at the start."
 	case w != nil:
 		return final + ", after " + words.Count(t.Audit.Writes, "write") + ". " + t.Client(w.Client) + "'s `write` at " + t.Tick(w.Applied.Tick) +
 			" replaced what was there."
@@ -137,6 +137,10 @@ func (t *Teller) told(b *engine.Belief) string {
 		return "its renewal came back lost" + when
 	case engine.BySession:
 		return "it heard that its session was over" + when
+	case engine.ByDeadline:
+		return "it gave up by its own clock" + when
+	case engine.ByWatch:
+		return "its watch reported the loss" + when
 	case engine.ByRefusal:
 		return "the resource refused its write" + when
 	}

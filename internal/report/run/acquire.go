@@ -16,9 +16,16 @@ func (t *Teller) explainAcquire(e *engine.Event, h *Happening) {
 		h.Why = "it stops asking"
 		return
 	}
+	var refusal string
+	if e.Outcome != engine.Granted {
+		if reasons := t.refusalReasons(a, e.Index); len(reasons) > 0 {
+			h.gist, refusal = reasons[0], strings.Join(reasons, "; ")
+		}
+	}
 	switch e.Outcome {
 	case engine.Granted:
-		h.Why = "token " + words.Number(a.Token) + ", " + words.Votes(t.HeardYes(a, e.Index), int32(len(t.Votes[e.Index])))
+		h.gist = "token " + words.Number(a.Token)
+		h.Why = h.gist + ", " + words.Votes(t.HeardYes(a, e.Index), int32(len(t.Votes[e.Index])))
 		if a.Again {
 			h.Why += "; " + t.heldBefore(a) + " held the lock already (reentrant)"
 		}
@@ -27,17 +34,19 @@ func (t *Teller) explainAcquire(e *engine.Event, h *Happening) {
 			h.Why += "; renewed every " + t.Tick(every)
 		}
 	case engine.Waiting:
-		h.Why, h.Calm = t.refusal(a, e.Index)+"; it asks again every "+t.Tick(max(t.Step(e.Step).Retry, t.Step(e.Step).Look)), true
+		h.Why, h.Calm = refusal+"; it asks again every "+t.Tick(max(t.Step(e.Step).Retry, t.Step(e.Step).Look)), true
 	case engine.Denied:
-		h.Why = t.refusal(a, e.Index)
+		h.Why = refusal
 		if tr := facts.At(t.Record.Trials, a.Trial); tr != nil && tr.End == engine.TrialHorizon {
 			h.Why += "; it stops asking at the horizon"
 			if tr.End == engine.TrialHorizon && t.Step(e.Step).Wait {
-				h.Why = t.refusal(a, e.Index) + "; it still waits at the horizon"
+				h.Why = refusal + "; it still waits at the horizon"
 			}
 		} else if tr != nil && tr.End == engine.TrialUntil {
 			if h.Why += "; its retry is over"; t.Step(e.Step).Wait {
-				h.Why = t.refusal(a, e.Index) + "; it waits no longer"
+				h.Why = refusal + "; it waits no longer"
+			} else if n := t.Step(e.Step).Tries; n > 0 && engine.Tick(tr.Polls) >= n {
+				h.Why = refusal + "; that was try " + words.Number(n) + " of " + words.Number(n)
 			}
 		}
 	}
@@ -65,7 +74,7 @@ func (t *Teller) leasesRun(a *engine.Attempt, index int32) string {
 	if a.Session > 0 {
 		return "it lives as long as " + t.theSession(a.Session, a.Client)
 	}
-	ttl := t.Step(a.Step).TTL
+	ttl := t.Settings().TTL(t.Step(a.Step).TTL)
 	if ttl == engine.Forever || !t.Settings().Leases {
 		return "its leases have no end"
 	}
@@ -153,11 +162,18 @@ func (t *Teller) lessMargin() string {
 
 // refusal says why an attempt was not granted.
 func (t *Teller) refusal(a *engine.Attempt, index int32) string {
+	return strings.Join(t.refusalReasons(a, index), "; ")
+}
+
+func (t *Teller) refusalReasons(a *engine.Attempt, index int32) []string {
+	if a.Abandoned {
+		return []string{"it has given up " + t.theSession(a.Session, a.Client)}
+	}
 	if t.Step(a.Step).Wait {
-		return t.notServed(a, index)
+		return []string{t.notServed(a, index)}
 	}
 	if a.Invalid {
-		return "the quorum was heard too late: its ttl" + t.lessMargin() + " had passed since the send (validity)"
+		return []string{"the quorum was heard too late: its ttl" + t.lessMargin() + " had passed since the send (validity)"}
 	}
 	type blocker struct {
 		holder   int32
@@ -252,5 +268,5 @@ func (t *Teller) refusal(a *engine.Attempt, index int32) string {
 			parts = append(parts, "hands nothing back")
 		}
 	}
-	return strings.Join(parts, "; ")
+	return parts
 }

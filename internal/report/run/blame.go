@@ -36,6 +36,9 @@ func (t *Teller) blame() string {
 	if f := t.First(audit.TokenRegress); f != nil {
 		numbers = "Its tokens do not rise, so a fence could not rely on them: " + t.Finding(f) + "."
 	}
+	if s := t.ungranted(); s != "" {
+		return words.Join([]string{t.innocent(), s + t.advice(), numbers}, " ")
+	}
 	switch t.Audit.Fault {
 	case audit.FaultLock:
 		return t.lockFault()
@@ -62,7 +65,7 @@ func (t *Teller) blame() string {
 		return kept
 	case t.LastRefused() != engine.None && len(t.Record.Leases) > 0:
 		return t.innocent()
-	case t.Contested() && t.waiting() == "":
+	case t.Contested() && merge(t.waiting()...).rank > rankWait:
 		return "The lock worked: no server promised itself to two clients at once."
 	}
 	return ""
@@ -81,8 +84,10 @@ func (t *Teller) lockFault() string {
 	if f := t.LockFailure(); f != nil {
 		return "The fault is the lock's: " + t.Finding(f) + t.because(f) + "."
 	}
-	return "The fault is the lock's: it let two clients in at once."
+	return lockIsAtFault
 }
+
+const lockIsAtFault = "The fault is the lock's: it let two clients in at once."
 
 // snapshotFault says which old copy a read-modify-write worked on. A read after the grant is the first remedy where the lost
 // write was there to be read.
@@ -95,6 +100,9 @@ func (t *Teller) snapshotFault() string {
 	lost, by := facts.At(t.Record.Writes, f.Index), facts.At(t.Record.Writes, f.By)
 	if lost == nil || by == nil {
 		return s + "it worked on an old copy."
+	}
+	if early := t.earlyRead(by); early != "" {
+		return s + early
 	}
 	who := t.Client(by.Client)
 	if g := t.MissedRead(lost, by); g != nil {
@@ -240,27 +248,22 @@ func (t *Teller) resourceFault() string {
 	return "The fault is the resource's: it accepted a write from a client that was not the holder."
 }
 
-// waiting adds what became of those who never got the lock, or got it again and again for nothing.
-func (t *Teller) waiting() string {
-	var said []string
-	if t.Livelock() {
-		said = append(said, "Livelock: "+words.Count(t.Audit.Wasted, "grant")+" were wasted, and no write was accepted.")
+// earlyRead says that a write's copy was read before its client had the lock, or returns "".
+func (t *Teller) earlyRead(w *engine.WriteOp) string {
+	r, g := t.EarlyRead(w)
+	if r == nil {
+		return ""
 	}
-	if s := t.deadTurns(); s != "" {
-		said = append(said, s)
+	return t.Client(w.Client) + " read at " + t.Tick(r.Applied.Tick) + ", before it had the lock at " + t.Tick(g.Heard.Tick) +
+		". Move the `read` after the grant."
+}
+
+// refusedCopy adds the cause of a refusal by guard version, if it is an early read.
+func (t *Teller) refusedCopy(write int32) string {
+	if w := &t.Record.Writes[write]; w.Reason == engine.ReasonVersion {
+		return words.Prefixed(" ", t.earlyRead(w))
 	}
-	if s := t.lostPlaces(); s != "" {
-		said = append(said, s)
-	}
-	for _, l := range [...]audit.Law{audit.Orphan, audit.Deadlock, audit.Starvation, audit.Unfair} {
-		f := t.First(l)
-		if f == nil || t.part != nil && !t.part.speaks || l == audit.Starvation && t.First(audit.Deadlock) != nil || l == audit.Deadlock && t.part != nil && t.part.circle {
-			continue
-		}
-		word := l.String()
-		said = append(said, strings.ToUpper(word[:1])+word[1:]+": "+t.Finding(f)+".")
-	}
-	return words.Join(said, " ")
+	return ""
 }
 
 // unharmed says why a write past the lock did no harm: who could have been hurt by it, and what that client did not do.

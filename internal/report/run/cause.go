@@ -30,19 +30,7 @@ func (t *Teller) cause(f *audit.Finding) (clause, aside string) {
 		if o := t.OverlapOf(f); o != nil {
 			return "", t.ofOverlap(o)
 		}
-		for i := range t.Record.Attempts {
-			a := &t.Record.Attempts[i]
-			if a.Need > 0 && int(a.Need) < t.Settings().Quorum && a.Cast.Tick <= f.T && (a.Client == f.Client || a.Client == f.Other) {
-				return ", because " + t.Client(a.Client) + " counted to " + words.Number(a.Need) + " of " + words.Number(t.Settings().Servers) + " votes", ""
-			}
-		}
-		if set := t.Settings(); set.Permits > 1 && set.Quorum*(set.Permits+1) <= set.Servers*set.Permits {
-			return ", because " + words.Number(set.Quorum) + " of " + words.Number(set.Servers) + " votes are too few for " + words.Count(set.Permits, "permit"), ""
-		}
-		if 2*t.Settings().Quorum > t.Settings().Servers {
-			return "", "" // any two quorums share a server; its overlap is beyond those that are listed
-		}
-		return ", because " + words.Number(t.Settings().Quorum) + " of " + words.Number(t.Settings().Servers) + " votes are no majority", ""
+		return words.Prefixed(", because ", t.tooFewVotes(f)), ""
 	case audit.DoubleBelief:
 		for _, c := range [...]int32{f.Client, f.Other} {
 			if b := t.Assumed(c, engine.Moment{Tick: f.T + 1}); b != nil {
@@ -92,8 +80,40 @@ func (t *Teller) cause(f *audit.Finding) (clause, aside string) {
 	return "", ""
 }
 
-// ofOverlap says how the first lease of an overlap came to an end too early for its client. Only cause asks it, with the
-// overlap that belongs to its finding.
+// ofDoubleHold says how the lock came to let two clients in.
+func (t *Teller) ofDoubleHold(f *audit.Finding) string {
+	if o := t.OverlapOf(f); o != nil {
+		return t.ofOverlap(o)
+	}
+	return t.tooFewVotes(f)
+}
+
+// tooFewVotes explains a double hold by quorums that need not share a server, or returns "".
+func (t *Teller) tooFewVotes(f *audit.Finding) string {
+	for i := range t.Record.Attempts {
+		a := &t.Record.Attempts[i]
+		if a.Need > 0 && int(a.Need) < t.Settings().Quorum && a.Cast.Tick <= f.T && (a.Client == f.Client || a.Client == f.Other) {
+			return t.Client(a.Client) + " counted to " + words.Number(a.Need) + " of " + words.Number(t.Settings().Servers) + " votes"
+		}
+	}
+	if set := t.Settings(); set.Permits > 1 && set.Quorum*(set.Permits+1) <= set.Servers*set.Permits {
+		return words.Number(set.Quorum) + " of " + words.Number(set.Servers) + " votes are too few for " + words.Count(set.Permits, "permit")
+	}
+	if 2*t.Settings().Quorum > t.Settings().Servers {
+		return "" // any two quorums share a server; its overlap is beyond those that are listed
+	}
+	return words.Number(t.Settings().Quorum) + " of " + words.Number(t.Settings().Servers) + " votes are no majority"
+}
+
+// freer names the client whose release freed another's lease.
+func (t *Teller) freer(l *engine.Lease) string {
+	if a := t.EndedBy(l); a != nil {
+		return t.Client(a.Client) + "'s release"
+	}
+	return "another client"
+}
+
+// ofOverlap says how the first lease of an overlap came to an end too early for its client.
 func (t *Teller) ofOverlap(f *audit.Finding) string {
 	if q := facts.At(t.Record.Promises, f.Index); q != nil && !slices.ContainsFunc(t.Record.Leases, func(l engine.Lease) bool { return l.Promise == f.Index }) {
 		if t.LetInAgain(q) {
@@ -121,11 +141,14 @@ func (t *Teller) ofOverlap(f *audit.Finding) string {
 		case engine.ByTakeover:
 			return "at " + when + " " + t.taker(l) + " judged " + lease + " to be over"
 		case engine.ByRelease:
+			if a := t.EndedBy(l); a != nil && a.Verb == engine.Disconnect {
+				return "at " + when + " " + t.Client(a.Client) + " closed the session of " + lease
+			}
 			if other := t.Releaser(l); other != engine.None {
 				return "at " + when + " " + t.Client(other) + ", which shares the owner id of " + lease + ", released it"
 			}
 		case engine.ByOther:
-			return "at " + when + " another client freed " + lease + ", and " + where + " did not check the owner"
+			return "at " + when + " " + t.freer(l) + " freed " + lease + ", and " + where + " did not check the owner"
 		case engine.RanOut:
 			if p := facts.At(t.Record.Promises, f.By); p != nil && l.End.Before(p.End) {
 				return "by " + where + "'s own clock " + lease + " was over at " + when

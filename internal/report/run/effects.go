@@ -34,7 +34,7 @@ func (t *Teller) did(w *engine.WriteOp) string {
 // effects says what became of the effects of a run: which one was done again, or refused, or how many there were. It is "" for a
 // schedule without any.
 func (t *Teller) effects() string {
-	if len(t.Record.Program.Effects) == 0 {
+	if t.Audit.Effects == 0 && !t.hasStep(engine.Do) {
 		return ""
 	}
 	if f := t.First(audit.DoneTwice); f != nil {
@@ -99,6 +99,9 @@ func (t *Teller) repeated() string {
 		return ""
 	}
 	by := facts.At(t.Record.Writes, f.By)
+	if _, pair := t.twoHolders(); pair != nil && pair.T <= f.T && !t.GuardedOnce(f.Index) {
+		return "The second token is no lower, so no fence would stop the repetition."
+	}
 	s := "The fault is in the repetition: "
 	switch {
 	case by == nil:

@@ -21,14 +21,14 @@ at 0  A acquire ttl 5
 at 6  B acquire ttl 5
 at 7  B do "mail"
 at 8  A do "mail"
-`, `"mail" was done twice, by B at 7 and by A at 8. The fault is the resource's: it did this with token 1 after token 2, and compares no tokens`, ""},
+`, `"mail" was done twice, by B at 7 and by A at 8. A and B both acted as the holder from 6 on: A's lease ran out at 5 without a renewal; A never noticed. The fault is the resource's: it did this with token 1 after token 2, and compares no tokens`, ""},
 		"a newer holder": {`
 fencing on
 at 0  A acquire ttl 5
 at 1  A do "mail"
 at 6  B acquire ttl 5
 at 7  B do "mail"
-`, `B did not know that A had done it, and its token is no lower, so no fence tells`, "resource's"},
+`, `A never noticed. The second token is no lower, so no fence would stop the repetition`, "resource's"},
 		"the lock let both in": {`
 servers 1
 at 0  A acquire ttl 9
@@ -36,7 +36,7 @@ at 1  s1 restart empty
 at 2  B acquire ttl 9
 at 3  A do "mail"
 at 4  B do "mail"
-`, `The fault is the lock's: a quorum is promised to A and to B at once`, "repetition"},
+`, `s1 forgot A's lease when it came up at 1. The fault is the lock's`, "repetition"},
 		"a memory that was lost": {`
 at 0  A acquire ttl 9
 at 1  A do "mail" guard once

@@ -1,6 +1,8 @@
 package run
 
 import (
+	"cmp"
+
 	"dlock/dsl"
 	"dlock/engine"
 	"dlock/internal/report/words"
@@ -21,14 +23,23 @@ func (t *Teller) Happened(e *engine.Event) Happening {
 			h.Why = t.underway(e)
 		}
 	case engine.Unheard:
-		if e.Verb.Writes() {
+		switch {
+		case e.Verb.Writes():
 			h.Why = t.writeUnheard(e)
-		} else {
+		case e.Verb == engine.Renew && !e.Background && s.GiveUp > 0 && e.At.Tick >= e.Sent+s.GiveUp:
+			h.gist, h.Why = "it times out", "it times out: "+unheard(e)
+		default:
+			h.gist = "no answer comes"
 			h.Why = "no answer comes: " + unheard(e)
 		}
 	default:
 		t.explain(e, s, &h)
 	}
+	plain := h.Why
+	if t.explainPolicy(e, s, &h); h.Why != plain && e.Outcome != engine.Granted {
+		h.gist = "" // the policy has replaced the reason
+	}
+	h.gist = cmp.Or(h.gist, h.Why)
 	h.repeatedWhy, h.Why = h.Why, t.timed(h.Why, e)
 	if heardLater(e) || h.repeatedWhy == "" {
 		h.repeatedWhy = h.Why
@@ -152,12 +163,27 @@ func (t *Teller) explainFault(e *engine.Event, s *engine.Step, h *Happening) {
 			h.Why += ", and what it has done"
 		}
 	case engine.Cut:
-		h.Outcome, h.Why = "cut off", "what is sent from now on is lost"
+		h.Outcome, h.Why = "cut off", t.severed(s)
 	case engine.Heal:
 		h.Outcome = "connected"
 	default:
 		h.Outcome, h.Why = "done", dsl.VerbMeaning(e.Verb.String())
 	}
+}
+
+// severed says which messages a cut loses.
+func (t *Teller) severed(s *engine.Step) string {
+	var ends []string
+	if s.Servers.Len() > 0 {
+		ends = append(ends, words.ServerList(t.Servers(s)))
+	}
+	if s.Resource {
+		ends = append(ends, "the resource")
+	}
+	if len(ends) == 0 {
+		return "all its messages are lost"
+	}
+	return "messages between " + t.Client(s.Client) + " and " + words.List(ends, "or") + " are lost"
 }
 
 // perWorld says how much a clock with a rate counts.

@@ -178,9 +178,13 @@ func (t *Teller) holdEnd(who mention, client int32, when engine.Tick, token int6
 		why = who.its + " lease" + on + " ran out"
 	case engine.ByRelease:
 		why = who.it + " had released the lock"
-		if l.Releaser != engine.None {
+		if a := t.EndedBy(l.Lease); a != nil && a.Verb == engine.Disconnect && a.Client != client {
+			why = t.Client(a.Client) + " closed " + who.its + " session"
+		} else if l.Releaser != engine.None {
 			why = t.Client(l.Releaser) + ", which shares " + who.its + " owner id, released the lock"
 		}
+	case engine.ByCrash:
+		why = "a crash closed " + who.its + " connection"
 	case engine.ByRevoke:
 		why = who.its + " lease" + on + " was revoked"
 	case engine.ByRestart:
@@ -193,7 +197,7 @@ func (t *Teller) holdEnd(who mention, client int32, when engine.Tick, token int6
 	case engine.ByTakeover:
 		why = who.its + " lease" + on + " was taken over"
 	case engine.ByOther:
-		why = "another client freed " + who.its + " lease" + on
+		why = t.freer(l.Lease) + " freed " + who.its + " lease" + on
 	default:
 		return "", engine.Forever
 	}

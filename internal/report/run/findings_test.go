@@ -118,7 +118,7 @@ func TestVerdict(t *testing.T) {
 		"fenced":   {reporttest.PauseWorld(engine.FencingOn), []string{`The final value is "B"`, "the resource refused A's write, because its token 1 is lower than token 2", "No finished work is lost.", "The lock is not at fault"}},
 		"bypass":   {alone, []string{"at 16 A wrote without holding the lock: its lease ran out at 10", "nobody else had been granted the lock"}},
 		"snapshot": {snapshot, []string{"A's write at 16 is lost: B appended to the copy of its read at 15", "No write was stale.", "guard version"}},
-		"deadlock": {forever, []string{"Nothing was written", "Deadlock: B asks from 2 to 20"}},
+		"deadlock": {forever, []string{"Deadlock: B waits for the lock for ever, from 2 on", "A crashed at 1"}},
 		"lock":     {wiped, []string{"The fault is the lock's", "s1 forgot A's lease when it came up at 3"}},
 	} {
 		got := Tell(c.world.Run("")).account()

@@ -11,14 +11,7 @@ import (
 const maxNamed = 3
 
 // leaks says who kept the lock without using it, until when, and who waited meanwhile.
-func (t *Teller) leaks() string {
-	if t.part != nil && !t.part.speaks {
-		return ""
-	}
-	leaks := t.Leaks()
-	if len(leaks) == 0 {
-		return ""
-	}
+func (t *Teller) leaks(leaks []facts.Leak) string {
 	var said []string
 	for _, l := range leaks[:min(len(leaks), maxNamed)] {
 		said = append(said, t.leak(l))
@@ -26,7 +19,7 @@ func (t *Teller) leaks() string {
 	if n := len(leaks) - maxNamed; n > 0 {
 		said = append(said, "The same happened "+words.Count(n, "more time")+".")
 	}
-	if waited := t.KeptWaiting(leaks); len(waited) > 0 {
+	if waited := t.KeptWaiting(leaks); len(waited) > 1 {
 		said = append(said, "This kept "+t.some(waited)+" waiting.")
 	}
 	return words.Join(said, " ")
@@ -57,7 +50,19 @@ func (t *Teller) leak(l facts.Leak) string {
 	if l.Crash {
 		return t.Client(l.Client) + " crashed" + when + " while it had " + what + free
 	}
-	return t.Client(l.Client) + "'s release" + when + " did not free " + its + free
+	return t.Client(l.Client) + "'s release" + when + " did not free " + its + free + t.releaseFailure(l)
+}
+
+// releaseFailure adds why a release did not free the lock.
+func (t *Teller) releaseFailure(l facts.Leak) string {
+	switch e, arrived := t.FailedRelease(l); {
+	case e == nil:
+	case !arrived:
+		return " The release did not reach " + words.Plural(t.Settings().Servers, "the server", "a quorum") + " in time."
+	case e.Outcome == engine.Taken:
+		return " The release came from another owner: " + t.takers(e.Index) + "."
+	}
+	return ""
 }
 
 // some names clients, or counts them if they are many.

@@ -129,11 +129,18 @@ func (t *Teller) Resource() string {
 	return t.part.resource
 }
 
-// verdicts says of each resource what happened to it, and who waits for whom for ever.
+// verdicts returns a paragraph for each resource with something to report, gravest first. A circular wait comes before them all.
 func (t *Teller) verdicts() []string {
-	var names, said []string
+	told := map[*Teller]passage{}
 	for _, p := range t.parts {
-		v := p.Verdict()
+		told[p] = p.verdict()
+	}
+	var names, said []string
+	for _, p := range slices.SortedStableFunc(slices.Values(t.parts), func(a, b *Teller) int { return cmp.Compare(told[a].rank, told[b].rank) }) {
+		v := told[p].text
+		if v == "" {
+			continue
+		}
 		if i := slices.Index(said, v); i >= 0 { // the same is said once
 			names[i] += ", " + p.part.resource
 			continue
@@ -144,7 +151,7 @@ func (t *Teller) verdicts() []string {
 		said[i] = names[i] + ": " + said[i]
 	}
 	if round := t.circle(); round != "" {
-		said = append(said, "Deadlock: "+round+".")
+		said = slices.Insert(said, 0, "Deadlock: "+round+". They take the locks in different orders.")
 	}
 	if t.cutoff != "" {
 		said = append(said, t.cutoff)

@@ -25,11 +25,11 @@ func TestEachResourceHasItsOwn(t *testing.T) {
 			"Starvation: B waits for b and so never asks for a.", "Starvation:", "never granted the lock. b:"},
 		"a lock that is given back again and again": {"lock a\nlock b\nat 0 A acquire b ttl none\nat 1 B acquire a b ttl 5 retry every 1\n",
 			"Starvation: B waits for b and so never keeps a.", "Starvation:", "never asks"},
-		"a lock at fault, and its resource":  {failing + writes, "r: The final value is \"A\": A wrote at 4 and replaced B's write of 3. " + atFault, atFault, "a: Nothing was written. The final value is \"\", as at the start. The"},
-		"a lock at fault, and nobody writes": {failing, "a: Nothing was written. The final value is \"\", as at the start. " + atFault, atFault, "q: Nothing was written. The final value is \"\", as at the start. The"},
-		"a lock at fault, and two resources without harm": {failing + "at 3 B append \"B\" to r\nat 3 B append \"B\" to q\n", "r: The final value is \"B\", from the one write that was accepted. " + atFault, atFault,
+		"a lock at fault, and its resource":  {failing + writes, "r: The final value is \"A\": A wrote at 4 and replaced B's write of 3. " + atFault, atFault, "a: "},
+		"a lock at fault, and nobody writes": {failing, "a: A and B both acted as the holder from 2 on", atFault, "q: "},
+		"a lock at fault, and two resources without harm": {failing + "at 3 B append \"B\" to r\nat 3 B append \"B\" to q\n", "r: A and B both acted as the holder from 2 on", atFault,
 			"q: The final value is \"B\", from the one write that was accepted. The"},
-		"who waits for a lock with resources": {"lock a\nlock b\nresource r guarded by a\nat 0 A acquire a ttl none\nat 1 B acquire a ttl 5 retry every 1\n", "b, r: Nothing", "Deadlock:", "start. Starvation"},
+		"who waits for a lock with resources": {"lock a\nlock b\nresource r guarded by a\nat 0 A acquire a ttl none\nat 1 B acquire a ttl 5 retry every 1\n", "a: Deadlock: B waits for a", "Deadlock:", "Starvation"},
 	} {
 		f := reporttest.Studied(t, c.source)
 		got := reporttest.Narrowed(reporttest.Text(t, func(w io.Writer) error {

@@ -98,6 +98,8 @@ func (t *Teller) deadTurns() string {
 		return ""
 	}
 	var late []int32 // clients
+	var abandoned *engine.Attempt
+	crashed := 0
 	ticks, n := engine.Tick(0), 0
 	for i := range t.Record.Places {
 		p := &t.Record.Places[i]
@@ -105,6 +107,11 @@ func (t *Teller) deadTurns() string {
 			continue
 		}
 		if free := p.Idle + p.End.Tick - p.Turn.Tick; free > 0 {
+			if a := &t.Record.Attempts[p.Attempt]; a.GaveUp {
+				abandoned = a
+			} else if tr := facts.At(t.Record.Trials, a.Trial); tr != nil && tr.End == engine.TrialCrash {
+				crashed++
+			}
 			if ticks, n = ticks+free, n+1; !slices.Contains(late, p.Client) {
 				late = append(late, p.Client)
 			}
@@ -115,6 +122,10 @@ func (t *Teller) deadTurns() string {
 	}
 	free := "The lock was free for " + t.Length(ticks) + " while it waited for "
 	switch {
+	case n == 1 && abandoned != nil:
+		return free + t.Client(late[0]) + ", which gave up at " + t.Tick(abandoned.Decided.Tick) + " but stayed in the queue."
+	case crashed == n:
+		return free + t.some(late) + ", which had crashed in the queue."
 	case n == 1:
 		return free + t.Client(late[0]) + ", which did not take its turn."
 	case len(late) == 1:

@@ -18,7 +18,7 @@ at 0 A acquire ttl 5
 at 1 B acquire ttl 5 wait
 at 2 B crash
 at 7 E acquire ttl 5 steal
-`, "The lock was free for 7 ticks while it waited for B, which did not take its turn.", ""},
+`, "The lock was free for 7 ticks while it waited for B, which had crashed in the queue.", ""},
 		"a lock without a queue, beside one with a queue": {`
 servers 1
 lock page

@@ -52,7 +52,7 @@ func (t *Teller) explainAsk(e *engine.Event, h *Happening) {
 	case engine.Released:
 		h.Why = "on " + part
 	case engine.Expired:
-		h.Why = t.nothingLeft(e) + ": nothing to give back"
+		h.Why = t.nothingLeft(e)
 		switch {
 		case unheard:
 			h.Why = "only on " + part
@@ -60,11 +60,14 @@ func (t *Teller) explainAsk(e *engine.Event, h *Happening) {
 			h.Why = only + silent
 		case heard > 0:
 			h.Why = "only " + part + " still had its lease"
+		default:
+			h.gist, h.Why = h.Why, h.Why+": nothing to give back"
 		}
 	case engine.Taken:
-		h.Why = t.takers(e.Index) + "; nothing is given back"
+		h.gist = t.takers(e.Index)
+		h.Why = h.gist + "; nothing is given back"
 		if heard > 0 || unheard {
-			h.Why = t.takers(e.Index) + "; only " + part + " still had its lease"
+			h.Why = h.gist + "; only " + part + " still had its lease"
 		}
 	case engine.Yes:
 		h.Why = who + " has " + part + t.news(e)

@@ -40,7 +40,8 @@ func (t *Teller) explainSession(e *engine.Event, h *Happening) {
 	}
 	switch e.Outcome {
 	case engine.Connected:
-		h.Why = "on " + part + ", " + t.sessionRuns(e)
+		h.gist = "on " + part
+		h.Why = h.gist + ", " + t.sessionRuns(e)
 		if every := t.Step(e.Step).Watchdog; every > 0 {
 			h.Why += "; keepalives every " + t.Tick(every)
 		}
@@ -79,7 +80,7 @@ func (t *Teller) endsBelief(e *engine.Event) bool {
 
 // sessionRuns says how long a session lasts if no keepalive comes.
 func (t *Teller) sessionRuns(e *engine.Event) string {
-	ttl := t.Step(e.Step).TTL
+	ttl := t.Settings().TTL(t.Step(e.Step).TTL)
 	if ttl == engine.Forever || !t.Settings().Leases {
 		return "without end"
 	}

@@ -3,7 +3,6 @@ package run
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"dlock/engine"
 	"dlock/internal/report/page"
@@ -28,6 +27,8 @@ type Happening struct {
 
 	// repeatedWhy is Why for a row of repetitions: without a final "sent at", which differs from poll to poll.
 	repeatedWhy string
+	// gist is the main reason in Why, for Brief.
+	gist string
 }
 
 // maxBrief is how many columns a reason may take beside a line of source.
@@ -35,26 +36,10 @@ const maxBrief = 40
 
 // Brief is the outcome with the first of its reasons, for a place beside the line itself.
 func (h *Happening) Brief() string {
-	first, depth := h.Why, 0
-	for i, r := range h.Why {
-		switch r {
-		case '[', '(':
-			depth++
-		case ']', ')':
-			depth--
-		case ',', ';', ':':
-			if depth == 0 && strings.HasPrefix(h.Why[i+1:], " ") {
-				first = h.Why[:i]
-			}
-		}
-		if len(first) < len(h.Why) {
-			break
-		}
-	}
-	if first == "" || page.Width(first) > maxBrief {
+	if h.gist == "" || page.Width(h.gist) > maxBrief {
 		return h.Outcome
 	}
-	return h.Outcome + ", " + first
+	return h.Outcome + ", " + h.gist
 }
 
 // Story tells the whole run: its events, and between them the leases that end without anybody's doing. Refused polls

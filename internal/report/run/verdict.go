@@ -7,16 +7,19 @@ import (
 	"dlock/internal/trace/facts"
 )
 
-// Verdict says in a sentence or two what happened to the data of a run and where the fault lies. account says the same at
-// length.
+// Verdict names the incident of a run, then its cause. account says the same at length.
 func (t *Teller) Verdict() string {
 	if len(t.parts) > 0 {
 		return words.Join(t.verdicts(), " ")
 	}
+	return t.verdict().text
+}
+
+func (t *Teller) verdict() passage {
 	if l := t.Record.Limit; l != engine.NoLimit {
-		return "The run stopped early at a limit (" + words.LimitWord(l) + "). Its end is not known." + t.shorter()
+		return passage{rankHarm, "The run stopped early at a limit (" + words.LimitWord(l) + "). Its end is not known." + t.shorter()}
 	}
-	return words.Join([]string{t.effects(), t.briefData(), t.briefFault(), t.waiting(), t.cutoff}, " ")
+	return t.compose(t.briefData(), t.briefFault())
 }
 
 // shorter says how a run that a limit stopped can come to its end, where polls or renewals fill it.
@@ -36,7 +39,7 @@ func (t *Teller) shorter() string {
 
 // briefData says what the final value is, and which write made it wrong or was kept from doing so.
 func (t *Teller) briefData() string {
-	if t.Record.Program.OnlyEffects() {
+	if !t.writesValue() {
 		return t.lastHeldBack()
 	}
 	o, final := t.Outcome(), t.finalValue()
@@ -50,7 +53,7 @@ func (t *Teller) briefData() string {
 	case o.End == facts.Lost:
 		return final + ": " + t.wrote(o) + t.over(o) + "."
 	case o.End == facts.Refused:
-		return final + ": " + t.briefRefusal(o.Write) + "."
+		return final + ": " + t.briefRefusal(o.Write) + "." + t.refusedCopy(o.Write)
 	}
 	return words.Join([]string{t.quietData(), t.lastHeldBack()}, " ")
 }
@@ -133,6 +136,9 @@ func (t *Teller) over(o facts.Outcome) string {
 
 // briefFault names the place of the fault.
 func (t *Teller) briefFault() string {
+	if s := t.ungranted(); s != "" {
+		return words.Join([]string{s, t.letInElsewhere()}, " ")
+	}
 	switch t.Audit.Fault {
 	case audit.FaultLock:
 		if t.part != nil && !t.part.blames {

@@ -75,7 +75,7 @@ at 0 B clock rate 3
 at 0 A acquire ttl 9 watchdog every 6
 at 1 B acquire ttl 9 retry every 1
 horizon 20
-`, []string{"(at 4 B, whose clock runs at rate 3, judged A's lease to be over)"}, "next asker"},
+`, []string{": at 4 B, whose clock runs at rate 3, judged A's lease to be over."}, "next asker"},
 		"a slow clock is no reason": {`
 servers 1
 judge caller-ttl
@@ -92,7 +92,7 @@ at 1 A crash
 at 2 B acquire ttl none
 at 3 C acquire ttl none retry every 1
 at 5 B release
-`, []string{"A crashed at 1 while it had a permit, which is never free again. This kept C waiting."}, "B waiting"},
+`, []string{"C waited 3 ticks for the lock, from 3 to 6. A crashed at 1 while it had a permit, which is never free again."}, "B waiting"},
 		"a crash with a lease that ends": {`
 at 0 A acquire ttl 9
 at 1 A crash
@@ -102,12 +102,12 @@ at 9 C acquire ttl 9
 at 0 A acquire ttl 9
 at 1 A release arrives never
 at 4 C acquire ttl 9
-`, []string{"A's release at 1 did not free the lock, which was free again at 9. This kept C waiting."}, "crashed"},
+`, []string{"C was refused the lock at 4. A's release at 1 did not free the lock, which was free again at 9."}, "crashed"},
 		"a release that is under way": {`
 at 0 A acquire ttl 9
 at 1 A release arrives +3
 at 2 C acquire ttl 9
-`, []string{"Nothing was written"}, "did not free"},
+`, []string{"A held it in [0, 4)."}, "did not free"},
 		"a place that is lost with its session": {`
 servers 1
 waiting queue
@@ -136,7 +136,7 @@ at 4  B append "b"
 quorum 2
 at 0  A acquire ttl 5 on s1 s2
 at 0  B acquire ttl 5 on s3 s4
-`, []string{"because 2 of 5 votes are no majority"}, "quorum is promised to A and to B at once, in [0, 5)."},
+`, []string{"from 0 on: 2 of 5 votes are no majority"}, "quorum is promised to A and to B at once, in [0, 5)."},
 		"votes that a failed attempt kept": {`
 handback off
 at 0  A acquire ttl 10 on s1..s3
@@ -153,7 +153,7 @@ at 0  B acquire ttl 10 arrives +1 at s1 reply +2
 reentrant on
 at 0  A acquire ttl 10 as "x"
 at 1  B acquire ttl 10 as "x"
-`, []string{"at 1 B, which asks under the owner id of that lease, was let into it"}, "did not check the owner"},
+`, []string{"they share the owner id \"x\""}, "did not check the owner"},
 		"refused while it holds the lock again": {`
 at 0  A acquire ttl 5
 at 5  B acquire ttl 5
@@ -165,11 +165,11 @@ at 11 A append "A" guard version
 handback off
 at 0  A acquire ttl none reply lost
 at 1  B acquire ttl 5 retry every 5
-`, []string{"Orphan: a quorum voted for A at 0", "Deadlock: B asks from 1"}, ""},
+`, []string{"Orphan: a quorum voted for A at 0", "Deadlock: B waits for the lock for ever, from 1 on"}, ""},
 		"too few were asked": {`
 at 0  A acquire ttl 10 on s1 s2
 at 1  B acquire ttl 10
-`, []string{"Nothing was written."}, "had not given back"},
+`, []string{"2 of 2 votes, 3 needed"}, "had not given back"},
 		"values that replace each other": {`
 at 0  A acquire ttl 10
 at 1  A write "a"
@@ -445,7 +445,7 @@ at 2   B acquire ttl 5 reply +1
 at 20  C acquire ttl 10
 at 22  s1..s3 revoke
 at 23  D acquire ttl 10
-`, "a quorum is promised to C and to D at once, in [23, 30) (C's lease was revoked by force at 22)", "forgot"},
+`, "C and D both acted as the holder from 23 on: C's lease was revoked by force at 22", "forgot"},
 		"a stale write between two clients after two others were let in": {`
 servers 3
 at 0   A acquire ttl 10
@@ -470,7 +470,7 @@ at 1   s1 restart empty
 at 2   B acquire ttl 5 on s1
 at 20  C acquire ttl 10 on s1 s2
 at 21  D acquire ttl 10 on s3 s4
-`, "a quorum is promised to C and to D at once, in [21, 30), because 2 of 4 votes are no majority", "forgot"},
+`, "C and D both acted as the holder from 21 on: 2 of 4 votes are no majority", "forgot"},
 		"a server that forgot after a revoked lease": {`
 servers 3
 at 0   A acquire ttl 5
@@ -479,7 +479,7 @@ at 2   B acquire ttl 5 reply +1
 at 20  C acquire ttl 10
 at 22  s1..s3 restart empty
 at 23  D acquire ttl 10
-`, "a quorum is promised to C and to D at once, in [23, 30) (s1 forgot C's lease when it came up at 22)", "revoked"},
+`, "C and D both acted as the holder from 23 on: s1 forgot C's lease when it came up at 22", "revoked"},
 		"the token that did the harm, after one that did none": {`
 servers 3
 fencing on

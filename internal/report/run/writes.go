@@ -11,7 +11,7 @@ import (
 // explainWrite says why a write was accepted, refused or held back.
 func (t *Teller) explainWrite(e *engine.Event, s *engine.Step, h *Happening) {
 	if e.Outcome == engine.Skipped {
-		h.Why = t.heldBack(e)
+		h.gist, h.Why = "not sent", t.heldBack(e)
 		return
 	}
 	w := facts.At(t.Record.Writes, e.Index)
@@ -20,6 +20,15 @@ func (t *Teller) explainWrite(e *engine.Event, s *engine.Step, h *Happening) {
 	}
 	h.Outcome, h.Tone = t.verdictWord(e.Index), t.WriteTone(e.Index)
 	h.Why = t.writeReason(e.Index, w, s)
+	if w.Accepted {
+		h.gist = "token " + words.Number(w.Token)
+	} else if w.Reason == engine.ReasonStale {
+		h.gist = lowerToken(w)
+	}
+}
+
+func lowerToken(w *engine.WriteOp) string {
+	return "token " + words.Number(w.Token) + " is lower than " + words.Number(w.Highest)
 }
 
 // verdictWord is the one word that a fenced run and an unfenced run differ by.
@@ -102,7 +111,7 @@ func (t *Teller) rejection(index int32, w *engine.WriteOp, s *engine.Step) strin
 	token := "token " + words.Number(w.Token)
 	switch w.Reason {
 	case engine.ReasonStale:
-		why := token + " is lower than " + words.Number(w.Highest) + ", "
+		why := lowerToken(w) + ", "
 		if at, ok := t.Applied(index, w.Highest); ok {
 			why += "applied at " + t.Tick(at)
 		} else {
@@ -172,6 +181,8 @@ func (t *Teller) withoutLease(why facts.Invalidity, b *engine.Belief) string {
 	switch b.Ended {
 	case engine.ByRelease:
 		return "had released the lock" + when
+	case engine.ByDeadline:
+		return "had given up the lock by its own clock" + when
 	case engine.ByCrash:
 		return "had crashed" + when + " and forgotten its lease"
 	}

@@ -117,3 +117,36 @@ func (t *Trace) Spared(w *engine.WriteOp) (refused *engine.WriteOp, rival *engin
 	}
 	return nil, rival
 }
+
+// Harm returns the finding about a repeated effect, a stale write or a lost update that a verdict starts with, or nil.
+func (t *Trace) Harm() *audit.Finding {
+	if f := t.First(audit.DoneTwice); f != nil {
+		return f
+	}
+	return t.Outcome().Finding
+}
+
+// Ungranted returns the one of the harm's two writes whose client acted without a grant, or nil.
+func (t *Trace) Ungranted() *engine.WriteOp {
+	f := t.Harm()
+	if f == nil || f.Client == f.Other {
+		return nil
+	}
+	for _, i := range [...]int32{f.Index, f.By} {
+		if w := t.UnlockedWrite(i); w != nil && (t.Assumed(w.Client, w.Sent) != nil || len(t.Record.Grants) > 0 && !t.EverGranted(w)) {
+			return w
+		}
+	}
+	return nil
+}
+
+// EarlyRead returns the read and the grant of a write whose copy was read before that grant and was out of date by then; else nil.
+func (t *Trace) EarlyRead(w *engine.WriteOp) (*engine.ReadOp, *engine.Grant) {
+	r, g := t.LastRead(w), t.GrantOf(w)
+	if r == nil || g == nil || !slices.ContainsFunc(t.Record.Writes, func(o engine.WriteOp) bool {
+		return o.Accepted && o.Verb != engine.Do && r.Applied.Before(o.Applied) && o.Applied.Before(g.Heard)
+	}) {
+		return nil, nil
+	}
+	return r, g
+}

@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"slices"
 
 	"dlock/audit"
@@ -29,7 +30,7 @@ func (t *Trace) Leaks() []Leak {
 			continue
 		}
 		crash := last.Ended == engine.ByCrash
-		if crash || last.Ended == engine.ByRelease && !t.releasedAt(h.Client, h.End) {
+		if crash || last.Ended == engine.ByRelease && !t.releasedAt(last, h.End) {
 			leaks = append(leaks, Leak{h.Client, last.End, crash, t.freeOf(h.Client, h.End)})
 		}
 	}
@@ -114,9 +115,14 @@ func (t *Trace) Outlasts(k Leak) bool {
 	})
 }
 
-// releasedAt tells whether a release freed a lease of a client at a tick: it was only under way before.
-func (t *Trace) releasedAt(client int32, at engine.Tick) bool {
-	return slices.ContainsFunc(Places(t.LeasesBy, client), func(i int32) bool {
+// releasedAt reports whether the release that ended a belief freed its lease at a tick: it was only under way before.
+func (t *Trace) releasedAt(b *engine.Belief, at engine.Tick) bool {
+	asks, client, landed := t.Record.Asks, b.Client, false
+	i, _ := slices.BinarySearchFunc(asks, b.End.Tick, func(a engine.Ask, sent engine.Tick) int { return cmp.Compare(a.Sent.Tick, sent) })
+	for ; !landed && i < len(asks) && asks[i].Sent.Tick == b.End.Tick; i++ {
+		landed = asks[i].Client == client && slices.ContainsFunc(t.Replies[i], func(r int32) bool { return t.Record.Replies[r].Applied.Tick == at })
+	}
+	return landed && slices.ContainsFunc(Places(t.LeasesBy, client), func(i int32) bool {
 		l := &t.Record.Leases[i]
 		return l.End.Tick == at && l.Ended == engine.ByRelease
 	})

@@ -210,3 +210,9 @@ func (t *Trace) UnlockedWrite(i int32) *engine.WriteOp {
 func (t *Trace) Forgets() bool {
 	return slices.ContainsFunc(t.Record.Program.Steps, func(s engine.Step) bool { return s.Verb == engine.ResourceForget })
 }
+
+// WritesFrom reports whether a client sends a write or an effect at or after a tick.
+func (t *Trace) WritesFrom(client int32, from engine.Tick) bool {
+	sent := Places(t.Sent, client)
+	return len(sent) > 0 && t.Record.Writes[sent[len(sent)-1]].Sent.Tick >= from
+}
