@@ -70,10 +70,10 @@ func (r *row) manyMembers() *big.Int {
 	if before := r.tokens[n-2].Value; before != "in" && (!isInequality(before) || r.tokens[n-3].Value != "in") {
 		return nil
 	}
-	if _, small := parseDecimal(r.tokens[n-1].Value); small {
+	if _, small := parseDecimal(strings.ReplaceAll(r.tokens[n-1].Value, "_", "")); small {
 		return nil
 	}
-	if many, ok := new(big.Int).SetString(r.tokens[n-1].Value, 10); ok && many.BitLen() <= maxMembersBits {
+	if many, ok := new(big.Int).SetString(strings.ReplaceAll(r.tokens[n-1].Value, "_", ""), 10); ok && many.BitLen() <= maxMembersBits {
 		return many
 	}
 	return nil

@@ -42,7 +42,7 @@ func (f *file) checkCommas(r *row) bool {
 	return true
 }
 
-const commaRule = "A comma separates values; numbers have no thousands separators."
+const commaRule = "A comma separates values; digits are grouped with `_`, as in 30_000."
 
 func (f *file) commaInNumber(r *row, n thousands.Number) {
 	hint := replaceWith(n.Plain())

@@ -52,6 +52,7 @@ func (f *file) diagnostics() Diagnostics {
 		}
 	}
 	for i := range out {
+		f.explainUnits(&out[i])
 		if d := &out[i]; d.Severity == Error && f.remarked(d.Span.Start) {
 			d.Hint, d.fix = commentHint, ""
 		}

@@ -290,7 +290,7 @@ func (c *checker) verbHint(s *Step, d *doing, by actors) suggestion {
 	case by == byClient && heals(word):
 		return suggestion{hint: "write `at T heal " + who + "`"}
 	case by == byClient && isUnit(who) && isVerb(next):
-		return suggestion{hint: "time is counted in ticks, without a unit: leave " + quote(who) + " out"}
+		return suggestion{hint: "a time is a bare number of ticks, or a duration such as `10s`: leave " + quote(who) + " out"}
 	case by == byClient && wakes(word):
 		return suggestion{hint: "a pause ends by itself: `pause for N` or `pause until T`"}
 	case by == byServer && word == "to" && isServerName(next):

@@ -66,7 +66,9 @@ func (at *scene) begin(r *row, n []lexer.Token) []lexer.Token {
 
 // sum adds two formulas.
 func sum(a, b []lexer.Token) []lexer.Token {
-	zero := func(x []lexer.Token) bool { return len(x) == 0 || len(x) == 1 && strings.Trim(x[0].Value, "0") == "" }
+	zero := func(x []lexer.Token) bool {
+		return len(x) == 0 || len(x) == 1 && (strings.Trim(x[0].Value, "0") == "" || x[0].Value == "0s")
+	}
 	switch {
 	case len(a) == 0 || zero(a) && !zero(b):
 		return b

@@ -67,7 +67,7 @@ func pages() []page {
 			"at 99999999999999999999 A read\n",
 			"at 99999 A read\n"},
 		{codeCommaInNumber, "a comma in a number",
-			"Numbers have no thousands separators. A comma separates values, so `any 1..60,000` would be the values 1 to 60, and 0.",
+			"Digits are grouped with `_`, as in `60_000`. A comma separates values, so `any 1..60,000` would be the values 1 to 60, and 0.",
 			"at 0 A acquire ttl 30,000\n",
 			"at 0 A acquire ttl 30000\n"},
 

@@ -156,7 +156,7 @@ var ideaTopics = []topic{
 	{name: "session", what: "what keeps all locks of a client alive together",
 		text: "`connect ttl N` opens one. An `acquire` without a ttl belongs to it, and its lock ends with it. The session ends N ticks after its last keepalive: `keepalive` sends one, `connect ttl N keepalive every K` sends them in the background. The profiles `etcd`, `zookeeper` and `consul` build on this; a Consul session ends after 2N.", example: "at 0 A connect ttl 5\nat 0 A acquire\nat 4 A keepalive\n\nexpect at 8 A holds\nexpect at 9 nobody holds\n", see: "connect keepalive disconnect lease"},
 	{name: "tick", what: "the unit of time",
-		text: "Time is counted in ticks from 0. A tick is as long as you say: a millisecond or a minute. What several lines do at one tick is done in the order of the file.", example: "at 0 A acquire ttl 5\nat 0 B acquire ttl 5\n\nexpect at 0 A granted\nexpect at 0 B denied\n", see: "at every clock ties"},
+		text: "Time is counted in ticks from 0. A tick is as long as you say: a millisecond or a minute. In a file with durations such as `500ms` or `1m30s` it is 1ms. What several lines do at one tick is done in the order of the file.", example: "at 0 A acquire ttl 5\nat 0 B acquire ttl 5\n\nexpect at 0 A granted\nexpect at 0 B denied\n", see: "at every clock ties"},
 	{name: "golden", what: "a transcript that is kept to compare with",
 		text: "`dlock test --update` records what a schedule prints, and `dlock test` fails when it prints something else.", example: "at 0 A acquire ttl 5\nat 1 A write \"A\"\n\nexpect final \"A\"\n", see: "expect"},
 }

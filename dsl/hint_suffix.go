@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/alecthomas/participle/v2/lexer"
+
+	"dlock/internal/source/duration"
 )
 
 // text gives a suffix as it is written.
@@ -58,7 +60,8 @@ func misfitHint(rule *verbRule, kind, text string) string {
 // unknownSuffix answers a word that no suffix starts with; before is what stands before it, and written whether the line has a text.
 func (c *checker) unknownSuffix(rule *verbRule, it, before *item, written bool) {
 	at := c.f.textSpan(it.Pos, it.Unknown)
-	_, isNumber := parseDecimal(it.Unknown)
+	_, _, err := duration.Parse(it.Unknown)
+	isNumber := err == nil
 	switch {
 	case rule.of != ofNothing && len(c.script.Locks) == 0 && c.f.named[it.Unknown]:
 		return // the line that declares it has a fault
@@ -110,7 +113,7 @@ func (c *checker) suffixHint(rule *verbRule, it *item, isNumber bool, before *it
 	lower := strings.ToLower(word)
 	switch {
 	case isUnit(word) && before != nil:
-		return suggestion{hint: "time is counted in ticks, without a unit"}
+		return suggestion{hint: "a time is a bare number of ticks, or a duration such as `10s`"}
 	case isNumber && before != nil && before.Retry != nil:
 		return suggestion{hint: "write `tries " + word + "` or `until " + word + "`"}
 	case isNumber && before != nil && before.Wait != nil:

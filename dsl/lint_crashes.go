@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"math"
 	"slices"
+
+	"dlock/internal/source/duration"
 )
 
 // crash is a client's own crash, at a tick of the steps that it is compared with: those of the schedule, or of a block.
@@ -58,7 +60,7 @@ func (c *checker) afterCrash(runs []*scope) {
 			why, hint = "a block does not go on after a restart", "delete the line, or write it with `at` after a `restart`"
 		}
 		c.fault(CodeAfterCrash, s.Span, quote(s.Actor.Client)+" has crashed by then, so this line does nothing",
-			fmt.Sprintf("It crashes at %s%d (line %d), and %s.", sign, by.said, by.step.Span.Start.Line, why), hint)
+			fmt.Sprintf("It crashes at %s%s (line %d), and %s.", sign, duration.Format(by.said, c.script.Millis), by.step.Span.Start.Line, why), hint)
 	})
 }
 

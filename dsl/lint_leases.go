@@ -46,7 +46,7 @@ func (c *checker) lateLines() {
 		}
 		known[x.step] = true
 		c.fault(CodeLateLine, x.step.Span, quote(x.step.Actor.Client)+" "+writes(x.step)+" after its lease has ended",
-			fmt.Sprintf("The acquire on line %d asks for %d ticks, and this line comes %d ticks after the grant.", x.acquire.Span.Start.Line, x.ttl, x.after),
+			fmt.Sprintf("The acquire on line %d asks for %s, and this line comes %s after the grant.", x.acquire.Span.Start.Line, c.length(x.ttl), c.length(x.after)),
 			"write earlier, or ask for a longer ttl or a `watchdog`; or claim `expect unlocked-write 1` if the delay is the point")
 	}
 }

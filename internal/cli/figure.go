@@ -20,6 +20,7 @@ func (a *app) figureCommand() *cobra.Command {
 	var name, out string
 	var force bool
 	at := int64(-1)
+	atFlag := &timeFlag{tick: &at}
 	cmd := &cobra.Command{
 		Use:   "figure FILE",
 		Short: "Draw the runs of a schedule as a picture, for slides and documents",
@@ -46,6 +47,9 @@ With --at the picture ends after that tick: a row of such pictures tells the sto
 			if err != nil || s == nil {
 				return err
 			}
+			if err := atFlag.check(s.script); err != nil {
+				return err
+			}
 			file, err := a.singleRuns(cmd.Context(), s, name, over.list)
 			if err != nil || file == nil {
 				return err
@@ -55,8 +59,7 @@ With --at the picture ends after that tick: a row of such pictures tells the sto
 	}
 	over.register(cmd)
 	cmd.Flags().StringVar(&name, "run", "", "only the run of this name, or with --set one cell of the sweep")
-	cmd.Flags().Int64Var(&at, "at", -1, "draw what has happened by this tick")
-	cmd.Flags().Lookup("at").DefValue = ""
+	cmd.Flags().Var(atFlag, "at", "draw what has happened by this tick")
 	cmd.Flags().StringVarP(&out, "output", "o", "", "write the picture to this file, not to standard output")
 	addForce(cmd, &force)
 	completeRuns(cmd)

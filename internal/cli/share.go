@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"dlock/dsl"
 	"dlock/internal/share/link"
 	"dlock/internal/source/display"
 )
@@ -15,6 +16,7 @@ import (
 func (a *app) shareCommand() *cobra.Command {
 	var site string
 	at := int64(link.NoTick)
+	atFlag := &timeFlag{tick: &at}
 	cmd := &cobra.Command{
 		Use:   "share FILE",
 		Short: "Print a link that holds a whole schedule",
@@ -39,6 +41,11 @@ or hand it to "dlock open".`,
 			if err != nil {
 				return err
 			}
+			if script, ds := dsl.Parse(args[0], text); !ds.HasErrors() { // a broken schedule may be shared too
+				if err := atFlag.check(script); err != nil {
+					return err
+				}
+			}
 			a.printf("%s%s\n", site, link.Link{Text: text, Tick: at})
 			if site == "" && isTerminal(a.outFile) {
 				a.eprintf("Put it behind the address of a playground, or hand it to `dlock open`, in quotes.\n")
@@ -47,8 +54,7 @@ or hand it to "dlock open".`,
 		},
 	}
 	cmd.Flags().StringVar(&site, "site", "", "the address of the playground that opens the link: `URL`")
-	cmd.Flags().Int64Var(&at, "at", at, "open the schedule at this tick")
-	cmd.Flags().Lookup("at").DefValue = ""
+	cmd.Flags().Var(atFlag, "at", "open the schedule at this tick")
 	return cmd
 }
 

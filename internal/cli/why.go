@@ -20,6 +20,7 @@ func (a *app) whyCommand() *cobra.Command {
 	var over overrides
 	var run, law, format string
 	at := int64(why.Anywhen)
+	atFlag := &timeFlag{tick: &at}
 	cmd := &cobra.Command{
 		Use:   "why FILE",
 		Short: "Show what led to each broken law, and which single change helps",
@@ -46,6 +47,9 @@ tick that --at names. The exit code is 3 if a limit or an interrupt left changes
 			if err != nil || s == nil {
 				return err
 			}
+			if err := atFlag.check(s.script); err != nil {
+				return err
+			}
 			file, err := a.singleRuns(cmd.Context(), s, run, over.list)
 			if err != nil || file == nil {
 				return err
@@ -67,8 +71,7 @@ tick that --at names. The exit code is 3 if a limit or an interrupt left changes
 	over.register(cmd)
 	cmd.Flags().StringVar(&run, "run", "", "only the run of this name, or with --set one cell of the sweep")
 	cmd.Flags().StringVar(&law, "law", "", "explain only this law")
-	cmd.Flags().Int64Var(&at, "at", at, "explain what is broken at this tick, in place of each law's first time")
-	cmd.Flags().Lookup("at").DefValue = "0" // which help does not show
+	cmd.Flags().Var(atFlag, "at", "explain what is broken at this tick, in place of each law's first time")
 	completeRuns(cmd)
 	complete(cmd, "law", lawWords()...)
 	a.addFull(cmd)

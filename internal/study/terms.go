@@ -4,18 +4,22 @@ import (
 	"fmt"
 	"math"
 	"slices"
+
+	"dlock/internal/source/duration"
 )
 
 // term is an axis or a let, with its number in each cell.
 type term struct {
-	text string
-	n    []int64
+	text   string
+	n      []int64
+	millis bool // a duration, which compares only with durations
 }
 
 // difference is what a comparison looks at: its left side less what stands on the right beside a constant.
 type difference struct {
 	left, right string // right is "" if nothing does
 	at          func(cell int) int64
+	millis      bool
 }
 
 // readTerms computes the numeric axes and the lets of all cells.
@@ -38,7 +42,7 @@ func (p *proposer) readTerms() bool {
 		}
 		for a := range axes {
 			v := p.plan.Axes[a].Of(cell[a])
-			axes[a].n[i] = v.N
+			axes[a].n[i], axes[a].millis = v.N, v.Millis
 			numeric[a] = numeric[a] && v.Word == "" && small(v.N)
 		}
 		at := 0
@@ -50,7 +54,7 @@ func (p *proposer) readTerms() bool {
 				continue
 			}
 			if i == 0 && len(lets) < maxTerms {
-				lets = append(lets, term{text: v.Name, n: make([]int64, p.plan.Cells)})
+				lets = append(lets, term{text: v.Name, millis: v.Millis, n: make([]int64, p.plan.Cells)})
 			}
 			if at < len(lets) && lets[at].text == v.Name {
 				lets[at].n[i] = v.N
@@ -81,24 +85,24 @@ func (p *proposer) candidates(said []bool, take func(text string) bool) {
 	for i := range axes {
 		a := &axes[i]
 		own := values(a.n)
-		ones = append(ones, difference{left: a.text, at: func(c int) int64 { return a.n[c] }})
+		ones = append(ones, difference{left: a.text, millis: a.millis, at: func(c int) int64 { return a.n[c] }})
 		for j := range p.terms {
-			if j == i {
+			if j == i || p.terms[j].millis != a.millis {
 				continue
 			}
 			b := &p.terms[j]
-			pairs = append(pairs, difference{a.text, b.text, func(c int) int64 { return a.n[c] - b.n[c] }})
+			pairs = append(pairs, difference{a.text, b.text, func(c int) int64 { return a.n[c] - b.n[c] }, a.millis})
 			if i < j && j < p.axes {
-				sums = append(sums, difference{left: a.text + " + " + b.text, at: func(c int) int64 { return a.n[c] + b.n[c] }})
+				sums = append(sums, difference{left: a.text + " + " + b.text, millis: a.millis, at: func(c int) int64 { return a.n[c] + b.n[c] }})
 			}
 			for k := j + 1; k < len(p.terms); k++ {
-				if d := &p.terms[k]; k != i {
-					tops = append(tops, difference{a.text, "max(" + b.text + ", " + d.text + ")", func(c int) int64 { return a.n[c] - max(b.n[c], d.n[c]) }})
+				if d := &p.terms[k]; k != i && d.millis == a.millis {
+					tops = append(tops, difference{a.text, "max(" + b.text + ", " + d.text + ")", func(c int) int64 { return a.n[c] - max(b.n[c], d.n[c]) }, a.millis})
 				}
 			}
 			if j < p.axes {
 				for _, n := range own {
-					cuts = append(cuts, difference{a.text, fmt.Sprintf("max(%s, %d)", b.text, n), func(c int) int64 { return a.n[c] - max(b.n[c], n) }})
+					cuts = append(cuts, difference{a.text, fmt.Sprintf("max(%s, %s)", b.text, duration.Format(n, a.millis)), func(c int) int64 { return a.n[c] - max(b.n[c], n) }, a.millis})
 				}
 			}
 		}
@@ -171,6 +175,10 @@ func (e ends) text(d difference, bare bool) string {
 	}
 	named := d.right != ""
 	switch {
+	case d.millis && named && e.minT > e.maxF && e.minT <= 0: // `>= lease`, not `> lease - 1ms`
+		return write(">=", e.minT)
+	case d.millis && named && e.maxT < e.minF && e.maxT >= 0:
+		return write("<=", e.maxT)
 	case e.minT > e.maxF && named && e.maxF == -1 && e.minT == 0:
 		return write(">=", 0)
 	case e.minT > e.maxF && named:
@@ -195,11 +203,11 @@ func (e ends) text(d difference, bare bool) string {
 func (d difference) write(op string, c int64) string {
 	switch {
 	case d.right == "":
-		return fmt.Sprintf("%s %s %d", d.left, op, c)
+		return fmt.Sprintf("%s %s %s", d.left, op, duration.Format(c, d.millis))
 	case c > 0:
-		return fmt.Sprintf("%s %s %s + %d", d.left, op, d.right, c)
+		return fmt.Sprintf("%s %s %s + %s", d.left, op, d.right, duration.Format(c, d.millis))
 	case c < 0:
-		return fmt.Sprintf("%s %s %s - %d", d.left, op, d.right, -c)
+		return fmt.Sprintf("%s %s %s - %s", d.left, op, d.right, duration.Format(-c, d.millis))
 	}
 	return fmt.Sprintf("%s %s %s", d.left, op, d.right)
 }

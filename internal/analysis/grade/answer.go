@@ -122,6 +122,7 @@ func (x *exam) put(ctx context.Context, run, of *dsl.Block) error {
 
 // missing says what a claim or a sweep of the key needs and the answer does not have.
 func (x *exam) missing(c *Claim, run, of *dsl.Block) string {
+	timed := c.At != nil || c.Kind == dsl.ClaimBlocked || c.Kind == dsl.ClaimIdle
 	if of != nil {
 		for _, a := range of.Axes {
 			has := func(b *dsl.Body) bool {
@@ -130,9 +131,14 @@ func (x *exam) missing(c *Claim, run, of *dsl.Block) string {
 			if !a.Setting && !has(&x.answer.Body) && (run == nil || !has(&run.Body)) {
 				return "the answer has no let " + a.Name + ", which the key sets"
 			}
+			timed = timed || x.Script.IsTime(a.Name) || x.answer.IsTime(a.Name)
 		}
 	}
 	switch {
+	case timed && x.Script.Millis && !x.answer.Millis:
+		return "the key's times have units, and the answer's do not"
+	case timed && !x.Script.Millis && x.answer.Millis:
+		return "the answer's times have units, and the key's do not"
 	case c.Client != "" && !slices.Contains(x.answer.Clients, c.Client):
 		return "the answer has no client " + c.Client
 	case c.Of != "" && !slices.ContainsFunc(x.answer.Resources, func(r *dsl.Resource) bool { return r.Name == c.Of }):

@@ -91,7 +91,7 @@ func (n *names) axes(list []*dsl.Axis) []*dsl.Axis {
 	for _, a := range list {
 		axis := &dsl.Axis{Name: a.Name, Setting: a.Setting, Step: n.expr(a.Step)}
 		for _, it := range a.Items {
-			axis.Items = append(axis.Items, dsl.AxisItem{Word: it.Word, Lo: n.expr(it.Lo), Hi: n.expr(it.Hi)})
+			axis.Items = append(axis.Items, dsl.AxisItem{Word: it.Word, Lo: n.expr(it.Lo), Hi: n.expr(it.Hi), Unit: it.Unit})
 		}
 		out = append(out, axis)
 	}
@@ -101,7 +101,7 @@ func (n *names) axes(list []*dsl.Axis) []*dsl.Axis {
 func (n *names) expr(e dsl.Expr) dsl.Expr {
 	switch x := e.(type) {
 	case *dsl.Num:
-		return &dsl.Num{Value: x.Value}
+		return &dsl.Num{Value: x.Value, Unit: x.Unit}
 	case *dsl.Ref:
 		if x.Setting || slices.Contains(n.swept, x.Name) {
 			return &dsl.Ref{Name: x.Name, Setting: x.Setting}

@@ -1,13 +1,14 @@
 package matrix
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
+	"dlock/internal/source/duration"
 	"dlock/internal/source/thousands"
 	"dlock/internal/study"
 	"dlock/internal/study/override"
@@ -89,11 +90,12 @@ func configurations(axes []string) ([][]compile.Override, error) {
 				continue
 			}
 			if it.Lo > it.Hi {
-				return nil, fmt.Errorf("--over the range %d..%d is empty", it.Lo, it.Hi)
+				return nil, fmt.Errorf("--over the range %s..%s is empty", duration.Format(it.Lo, axis.Millis), duration.Format(it.Hi, axis.Millis))
 			}
+			step := uint64(cmp.Or(it.Step, axis.Step))
 			// An unsigned distance cannot overflow, however far apart the bounds lie.
-			for n, last := uint64(0), (uint64(it.Hi)-uint64(it.Lo))/uint64(axis.Step); n <= last && len(values) <= override.MaxConfigurations; n++ {
-				values = append(values, strconv.FormatInt(it.Lo+int64(n*uint64(axis.Step)), 10))
+			for n, last := uint64(0), (uint64(it.Hi)-uint64(it.Lo))/step; n <= last && len(values) <= override.MaxConfigurations; n++ {
+				values = append(values, duration.Format(it.Lo+int64(n*step), axis.Millis))
 			}
 		}
 		var more [][]compile.Override

@@ -6,6 +6,7 @@ import (
 
 	"dlock/dsl"
 	"dlock/engine"
+	"dlock/internal/source/duration"
 	"dlock/internal/source/edit"
 	"dlock/internal/source/numbers"
 )
@@ -44,15 +45,16 @@ type finder struct {
 	seen  int                   // blocks so far
 	all   []Change
 
-	unit  int64           // by which times move, besides by 1
-	times map[[2]int]bool // the line and column of each literal that is a time; empty if the unit is 1
+	unit   int64           // by which times move, besides by 1
+	times  map[[2]int]bool // the line and column of each literal that is a time
+	millis bool            // the file has units
 }
 
 func newFinder(text string) *finder { return &finder{doc: edit.Read(text), block: -1} }
 
 // scale makes the times of a script move by a unit too: in a file in milliseconds, one tick rarely alters anything.
 func (f *finder) scale(script *dsl.Script, unit engine.Tick) {
-	f.unit, f.times = int64(unit), map[[2]int]bool{}
+	f.unit, f.millis, f.times = int64(unit), script.Millis, map[[2]int]bool{}
 	for _, n := range numbers.TimeLiterals(script) {
 		f.times[[2]int{n.At.Start.Line, n.At.Start.Col}] = true
 	}
@@ -115,12 +117,13 @@ func (f *finder) numbers(s *dsl.Statement) {
 		}
 		before := f.doc.Text[t[from].At.Offset:t[i].At.Offset]
 		values := []int64{n + 1, n - 1}
-		if f.times[[2]int{t[i].At.Line, t[i].At.Col}] {
+		isTime := edit.HasUnit(t[i]) || f.times[[2]int{t[i].At.Line, t[i].At.Col}]
+		if isTime && f.unit > 1 {
 			values = append(values, n+f.unit, n-f.unit)
 		}
 		for _, v := range values {
 			if v >= 0 {
-				is := edit.Number(v)
+				is := duration.Format(v, f.millis && isTime)
 				f.add(s, Change{Kind: Moved, Was: before + t[i].Text, Is: before + is, edits: []edit.Edit{edit.Tokens(t[i:i+1], is)}})
 			}
 		}

@@ -147,9 +147,7 @@ func Of(ctx context.Context, name string, text []byte, o Options) (*File, dsl.Di
 		}
 		work += workOf(it, events)
 	}
-	if unit > 1 {
-		find.scale(file.Script, unit)
-	}
+	find.scale(file.Script, unit)
 	t.o.Jobs = min(o.Jobs, int(maxHeld/held))
 	find.lines(t.doc.Top)
 	t.out.Changes = len(find.all)

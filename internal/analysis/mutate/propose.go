@@ -11,6 +11,7 @@ import (
 	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/sim/rerun"
+	"dlock/internal/source/duration"
 	"dlock/internal/source/edit"
 	"dlock/internal/study"
 )
@@ -85,7 +86,7 @@ func ofRun(r *study.Run, add adder) {
 	add("effects %d", r.Audit.Effects)
 	for i, c := range r.Record.Program.Clients {
 		if n := r.Audit.Blocked[i]; n >= 0 {
-			add("%s blocked %d", c, n)
+			add("%s blocked %s", c, duration.Format(n, r.Record.Program.Millis))
 		} else {
 			add("%s never granted", c)
 		}
@@ -94,7 +95,7 @@ func ofRun(r *study.Run, add adder) {
 		e := &r.Record.Events[i]
 		switch e.Outcome {
 		case engine.Accepted, engine.Rejected, engine.Performed, engine.Skipped, engine.Denied:
-			add("at %d %s %s", e.At.Tick, r.Record.Program.Clients[e.Client], e.Outcome)
+			add("at %s %s %s", duration.Format(e.At.Tick, r.Record.Program.Millis), r.Record.Program.Clients[e.Client], e.Outcome)
 		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/sim/rerun"
+	"dlock/internal/source/duration"
 	"dlock/internal/source/edit"
 	"dlock/internal/study"
 )
@@ -113,7 +114,7 @@ func (s *shrinker) claims(text string) []string {
 		e := &rec.Events[i]
 		switch e.Outcome {
 		case engine.Accepted, engine.Rejected, engine.Performed, engine.Skipped:
-			add("expect at %d %s %s", e.At.Tick, rec.Program.Clients[e.Client], e.Outcome)
+			add("expect at %s %s %s", duration.Format(e.At.Tick, rec.Program.Millis), rec.Program.Clients[e.Client], e.Outcome)
 		}
 	}
 	return all

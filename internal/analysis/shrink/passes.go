@@ -6,6 +6,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
+	"dlock/internal/source/duration"
 	"dlock/internal/source/edit"
 	"dlock/internal/source/numbers"
 )
@@ -105,7 +106,7 @@ func (s *shrinker) lower(by int64, some []literal) bool {
 		if v < by {
 			return false
 		}
-		edits = append(append(edits, edit.Tokens(n.Tokens[d.token:d.token+1], edit.Number(v-by))), outdated(s.doc, n)...)
+		edits = append(append(edits, edit.Tokens(n.Tokens[d.token:d.token+1], duration.Format(v-by, edit.HasUnit(n.Tokens[d.token])))), outdated(s.doc, n)...)
 	}
 	return s.try(edits...)
 }
@@ -253,7 +254,7 @@ func (s *shrinker) evaluate() bool {
 		return false
 	}
 	var edits []edit.Edit
-	put := func(e dsl.Expr, v int64) {
+	put := func(e dsl.Expr, v int64, millis bool) {
 		switch e := e.(type) {
 		case *dsl.Num:
 			return
@@ -262,7 +263,7 @@ func (s *shrinker) evaluate() bool {
 				return
 			}
 		}
-		edits = append(edits, s.doc.SetNumber(e.Span(), v))
+		edits = append(edits, s.doc.SetTime(e.Span(), v, millis))
 	}
 	steps := map[int32]*engine.Step{}
 	for i := range prog.Steps {
@@ -270,13 +271,13 @@ func (s *shrinker) evaluate() bool {
 	}
 	for _, p := range numbers.Of(script.Steps) {
 		if st := steps[int32(p.Step.Row)]; st != nil {
-			put(*p.Expr, int64(p.Value(st, prog.Messages)))
+			put(*p.Expr, int64(p.Value(st, prog.Messages)), prog.Millis && p.Kind.IsTime())
 		}
 	}
 	for _, v := range b.Settings() {
 		for _, set := range script.Settings {
 			if set.Name == v.Name && set.Value.Expr != nil {
-				put(set.Value.Expr, v.N)
+				put(set.Value.Expr, v.N, v.Millis)
 			}
 		}
 	}

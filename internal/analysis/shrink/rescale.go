@@ -3,6 +3,7 @@ package shrink
 import (
 	"slices"
 
+	"dlock/internal/source/duration"
 	"dlock/internal/source/edit"
 	"dlock/internal/source/numbers"
 )
@@ -28,7 +29,7 @@ func (s *shrinker) rescale() bool {
 			edits := make([]edit.Edit, len(times))
 			for i, n := range times {
 				scaled := max((n.Value+bias)/factor, min(n.Value, 1))
-				edits[i] = edit.Replace(n.At, edit.Number(scaled))
+				edits[i] = edit.Replace(n.At, duration.Format(scaled, n.Unit > 0))
 			}
 			if s.try(edits...) {
 				s.doc = s.doc.With(outdated(s.doc, s.doc.All...)...)

@@ -5,7 +5,7 @@ import "dlock/dsl"
 // TimeLiterals returns the literals of a script that are in ticks: those in the times of steps and settings, and in the lets that these
 // refer to. Factors and divisors are left out, so scaling the literals scales the times.
 func TimeLiterals(script *dsl.Script) []*dsl.Num {
-	c := literals{lets: map[string][]dsl.Expr{}}
+	c := literals{script: script, lets: map[string][]dsl.Expr{}}
 	for _, b := range script.Bodies() {
 		for _, l := range b.Lets {
 			c.lets[l.Name] = append(c.lets[l.Name], l.Expr)
@@ -27,16 +27,22 @@ func TimeLiterals(script *dsl.Script) []*dsl.Num {
 }
 
 type literals struct {
-	lets  map[string][]dsl.Expr // the definitions of the names that were not visited yet
-	found []*dsl.Num
+	script *dsl.Script
+	lets   map[string][]dsl.Expr // the definitions of the names that were not visited yet
+	found  []*dsl.Num
 }
 
 func (c *literals) visit(exprs ...dsl.Expr) {
 	for _, e := range exprs {
 		switch e := e.(type) {
 		case *dsl.Num:
-			c.found = append(c.found, e)
+			if !c.script.Millis || e.Unit > 0 || e.Value == 0 {
+				c.found = append(c.found, e)
+			}
 		case *dsl.Ref:
+			if c.script.Millis && !c.script.IsTime(e.Name) {
+				continue
+			}
 			definitions := c.lets[e.Name]
 			delete(c.lets, e.Name)
 			c.visit(definitions...)
@@ -45,12 +51,16 @@ func (c *literals) visit(exprs ...dsl.Expr) {
 		case *dsl.Call:
 			c.visit(e.Args...)
 		case *dsl.Binary:
-			c.visit(timeOperands(e)...)
+			if c.script.Millis {
+				c.visit(e.X, e.Y)
+			} else {
+				c.visit(timeOperands(e)...)
+			}
 		}
 	}
 }
 
-// timeOperands returns the operands of a time that are times themselves. The language has no units, so for a product it is a guess: a
+// timeOperands returns the operands of a time that are times themselves. Without units, for a product it is a guess: a
 // large literal, or else what a small one multiplies.
 func timeOperands(e *dsl.Binary) []dsl.Expr {
 	size := func(e dsl.Expr) int64 {

@@ -9,6 +9,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/internal/source/display"
+	"dlock/internal/source/duration"
 )
 
 // Check finds overrides that a script has no place for, and values that a hole of the named blocks does not have; without
@@ -33,7 +34,7 @@ func CheckNames(s *dsl.Script, over []compile.Override) error {
 		}
 		hint := "the file has no lets"
 		if line, n := written(s, o.Name); line > 0 {
-			hint = fmt.Sprintf("line %d has the number %d after `%s`: write `let %s = %d` and `%s %s`", line, n, o.Name, o.Name, n, o.Name, o.Name)
+			hint = fmt.Sprintf("line %d has the number %s after `%s`: write `let %s = %s` and `%s %s`", line, n, o.Name, o.Name, n, o.Name, o.Name)
 		} else if n := dsl.Nearest(o.Name, known); n != "" {
 			hint = fmt.Sprintf("did you mean %q?", n)
 		} else if len(lets) > 0 {
@@ -62,16 +63,16 @@ func LetNames(s *dsl.Script) []string {
 }
 
 // written finds the first step that has a plain number after a word, such as ttl, that no let has for its name.
-func written(s *dsl.Script, word string) (line int, n int64) {
+func written(s *dsl.Script, word string) (line int, n string) {
 	for st := range s.AllSteps() {
 		if word != "ttl" || st.TTL == nil {
 			continue
 		}
 		if num, ok := st.TTL.N.(*dsl.Num); ok {
-			return st.Span.Start.Line, num.Value
+			return st.Span.Start.Line, duration.Format(num.Value, s.Millis)
 		}
 	}
-	return 0, 0
+	return 0, ""
 }
 
 // Misfit names the first value that a hole does not have, and what to do; "" if there is none.
