@@ -47,7 +47,7 @@ type rule struct {
 
 // rules lists what is marked. Where two begin at one place the first counts, so lost-update stands before lost.
 func rules() []rule {
-	all := []rule{{look: looks["comment"], shape: `#.*`}}
+	all := []rule{{look: looks["comment"], shape: `(#|//).*`}}
 	var plain []rule
 	for _, g := range dsl.Vocabulary() {
 		var long, short []string
@@ -65,7 +65,7 @@ func rules() []rule {
 			plain = append(plain, rule{look: looks[g.Name], words: short})
 		}
 	}
-	return append(append(all, plain...), rule{look: looks["server"], shape: `s[0-9]+`}, rule{look: looks["number"], shape: `[0-9]+`})
+	return append(append(all, plain...), rule{look: looks["server"], shape: `s[0-9]+`}, rule{look: looks["number"], shape: `[0-9]([.][0-9]|[0-9_a-zµ])*`})
 }
 
 const made = "made by `go generate ./editors` of the words of the language; do not edit"
@@ -82,8 +82,9 @@ func textMate(t *testing.T) []byte {
 		if r.words != nil {
 			match = "(?:" + strings.ReplaceAll(strings.Join(r.words, "|"), " ", `[ \t]+`) + ")"
 		}
-		if !strings.HasPrefix(match, "#") {
-			match = `\b` + match + `\b`
+		if r.look != looks["comment"] {
+			// A part of a name such as api-server or pod-0 has no colour of its own. Nor has a part of lease-1, which `fmt` spaces out.
+			match = `(?<!\w[-.])\b` + match + `\b(?![-.]\w)`
 		}
 		patterns = append(patterns, pattern{r.scope + ".dlk", match})
 	}
@@ -105,16 +106,16 @@ func textMate(t *testing.T) []byte {
 func vim() []byte {
 	var out bytes.Buffer
 	fmt.Fprintf(&out, "\" Colours of dlock schedules, %s.\nif exists('b:current_syntax')\n  finish\nendif\n\n", made)
-	fmt.Fprint(&out, "syntax iskeyword 48-57,65-90,95,97-122\n") // the letters of names
+	fmt.Fprint(&out, "syntax iskeyword 48-57,65-90,95,97-122,181,192-255\n") // the letters of names
 	all := rules()
 	slices.Reverse(all) // in Vim the last rule counts
 	for _, r := range all {
-		match := strings.ReplaceAll(r.shape, "+", `\+`)
+		match := strings.NewReplacer("+", `\+`, "(", `\%(`, ")", `\)`, "|", `\|`, "/", `\/`).Replace(r.shape)
 		if r.words != nil {
 			match = `\%(` + strings.ReplaceAll(strings.Join(r.words, `\|`), " ", `[ \t]\+`) + `\)`
 		}
-		if !strings.HasPrefix(match, "#") {
-			match = `\<` + match + `\>`
+		if r.look != looks["comment"] {
+			match = `\%(\k[-.]\)\@5<!\<` + match + `\>\%([-.]\k\)\@!`
 		}
 		fmt.Fprintf(&out, "syntax match %s /%s/\n", r.group, match)
 	}

@@ -34,6 +34,8 @@ at 2 A write "é \\" if valid
 at 3 A give up +1 lost-update-1
 at 4 A append "open at # s1
 at 5 A read
+at 1m30.5s pod-0..pod-2, api-server, read.1, Zoëy, atëx, web-7d9f8-x2k pause for 30_000ms // at "1"
+at 1s..2s A write "//" if valid
 `
 
 // samples are the examples, the odd text, and every word of the language on a line of its own.
@@ -71,7 +73,7 @@ func samples(t *testing.T) []*sample {
 }
 
 var (
-	piece = regexp.MustCompile(`"(?:\\.|[^"\\\n])*"?|#.*|[a-z]+-[a-z]+|\w+`)
+	piece = regexp.MustCompile(`"(?:\\.|[^"\\\n])*"?|#.*|//.*|\d(?:\.\d|\w)*|[\pL_](?:[-.]?[\pL\w])*`)
 	// A name is told where it is written first: let NAME, steps NAME(NAME, NAME), maybe NAME at.
 	naming = regexp.MustCompile(`(?m)^ *(?:let +(\w+)|steps +(\w+(?:\([^)]*\))?)|maybe +(\w+) +(?:at|every))`)
 )
@@ -107,18 +109,14 @@ func read(t *testing.T, file, text string, kinds map[string]string) *sample {
 			switch {
 			case word[0] == '"':
 				kind = "text"
-			case word[0] == '#':
+			case word[0] == '#' || word[0] == '/':
 				kind = "comment"
-			case strings.Trim(word, "0123456789") == "":
+			case '0' <= word[0] && word[0] <= '9':
 				kind = "number"
 			case strings.Trim(word, "0123456789") == "s" && word != "s":
 				kind = "server"
 			case known, names[word]:
-			case strings.Contains(word, "-"): // a subtraction
-				first, second, _ := strings.Cut(word, "-")
-				add(n, at[0], at[0]+len(first), kinds[first], first)
-				add(n, at[1]-len(second), at[1], kinds[second], second)
-				continue
+			case strings.Contains(word, "-"): // a subtraction without spaces looks like a name
 			default:
 				t.Errorf("%s:%d: %q is neither a name nor in the vocabulary", file, n+1, word)
 			}

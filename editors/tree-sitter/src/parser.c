@@ -9,9 +9,9 @@
 #define LANGUAGE_VERSION 14
 #define STATE_COUNT 18
 #define LARGE_STATE_COUNT 12
-#define SYMBOL_COUNT 17
+#define SYMBOL_COUNT 18
 #define ALIAS_COUNT 0
-#define TOKEN_COUNT 12
+#define TOKEN_COUNT 13
 #define EXTERNAL_TOKEN_COUNT 0
 #define FIELD_COUNT 0
 #define MAX_ALIAS_SEQUENCE_LENGTH 4
@@ -24,18 +24,19 @@ enum ts_symbol_identifiers {
   anon_sym_LPAREN = 2,
   anon_sym_RPAREN = 3,
   anon_sym_COMMA = 4,
-  anon_sym_LBRACE = 5,
-  anon_sym_RBRACE = 6,
-  sym_word = 7,
-  sym_number = 8,
-  sym_text = 9,
-  sym_operator = 10,
-  sym_comment = 11,
-  sym_file = 12,
-  sym_statement = 13,
-  sym_block = 14,
-  aux_sym_file_repeat1 = 15,
-  aux_sym_statement_repeat1 = 16,
+  anon_sym_SEMI = 5,
+  anon_sym_LBRACE = 6,
+  anon_sym_RBRACE = 7,
+  sym_word = 8,
+  sym_number = 9,
+  sym_text = 10,
+  sym_operator = 11,
+  sym_comment = 12,
+  sym_file = 13,
+  sym_statement = 14,
+  sym_block = 15,
+  aux_sym_file_repeat1 = 16,
+  aux_sym_statement_repeat1 = 17,
 };
 
 static const char * const ts_symbol_names[] = {
@@ -44,6 +45,7 @@ static const char * const ts_symbol_names[] = {
   [anon_sym_LPAREN] = "(",
   [anon_sym_RPAREN] = ")",
   [anon_sym_COMMA] = ",",
+  [anon_sym_SEMI] = ";",
   [anon_sym_LBRACE] = "{",
   [anon_sym_RBRACE] = "}",
   [sym_word] = "word",
@@ -64,6 +66,7 @@ static const TSSymbol ts_symbol_map[] = {
   [anon_sym_LPAREN] = anon_sym_LPAREN,
   [anon_sym_RPAREN] = anon_sym_RPAREN,
   [anon_sym_COMMA] = anon_sym_COMMA,
+  [anon_sym_SEMI] = anon_sym_SEMI,
   [anon_sym_LBRACE] = anon_sym_LBRACE,
   [anon_sym_RBRACE] = anon_sym_RBRACE,
   [sym_word] = sym_word,
@@ -96,6 +99,10 @@ static const TSSymbolMetadata ts_symbol_metadata[] = {
     .named = false,
   },
   [anon_sym_COMMA] = {
+    .visible = true,
+    .named = false,
+  },
+  [anon_sym_SEMI] = {
     .visible = true,
     .named = false,
   },
@@ -183,110 +190,135 @@ static bool ts_lex(TSLexer *lexer, TSStateId state) {
   eof = lexer->eof(lexer);
   switch (state) {
     case 0:
-      if (eof) ADVANCE(5);
+      if (eof) ADVANCE(7);
       ADVANCE_MAP(
-        '\n', 6,
-        '!', 2,
-        '"', 17,
-        '#', 20,
-        '(', 7,
-        ')', 8,
-        ',', 9,
-        '.', 1,
-        '{', 10,
-        '}', 11,
+        '\n', 8,
+        '!', 3,
+        '"', 18,
+        '#', 22,
+        '(', 9,
+        ')', 10,
+        ',', 11,
+        '.', 2,
+        '/', 20,
+        ';', 12,
+        '{', 13,
+        '}', 14,
       );
-      if (('<' <= lookahead && lookahead <= '>')) ADVANCE(19);
+      if (('<' <= lookahead && lookahead <= '>')) ADVANCE(21);
+      if (lookahead == '%' ||
+          ('*' <= lookahead && lookahead <= '-')) ADVANCE(19);
       if (lookahead == '\t' ||
           lookahead == '\r' ||
           lookahead == ' ' ||
+          lookahead == 0xa0 ||
           lookahead == 0xfeff) SKIP(0);
-      if (lookahead == '%' ||
-          ('*' <= lookahead && lookahead <= '/')) ADVANCE(18);
-      if (('0' <= lookahead && lookahead <= '9')) ADVANCE(15);
-      if (('a' <= lookahead && lookahead <= 'z')) ADVANCE(12);
+      if (('0' <= lookahead && lookahead <= '9')) ADVANCE(16);
       if (('A' <= lookahead && lookahead <= 'Z') ||
-          lookahead == '_') ADVANCE(14);
+          lookahead == '_' ||
+          ('a' <= lookahead && lookahead <= 'z') ||
+          (0xc0 <= lookahead && lookahead <= 0x1fff) ||
+          (0x3040 <= lookahead && lookahead <= 0xd7ff)) ADVANCE(15);
       END_STATE();
     case 1:
-      if (lookahead == '.') ADVANCE(18);
-      END_STATE();
-    case 2:
-      if (lookahead == '=') ADVANCE(18);
-      END_STATE();
-    case 3:
-      if (('a' <= lookahead && lookahead <= 'z')) ADVANCE(13);
-      END_STATE();
-    case 4:
-      if (lookahead != 0 &&
-          lookahead != '\n') ADVANCE(17);
-      END_STATE();
-    case 5:
-      ACCEPT_TOKEN(ts_builtin_sym_end);
-      END_STATE();
-    case 6:
-      ACCEPT_TOKEN(anon_sym_LF);
-      END_STATE();
-    case 7:
-      ACCEPT_TOKEN(anon_sym_LPAREN);
-      END_STATE();
-    case 8:
-      ACCEPT_TOKEN(anon_sym_RPAREN);
-      END_STATE();
-    case 9:
-      ACCEPT_TOKEN(anon_sym_COMMA);
-      END_STATE();
-    case 10:
-      ACCEPT_TOKEN(anon_sym_LBRACE);
-      END_STATE();
-    case 11:
-      ACCEPT_TOKEN(anon_sym_RBRACE);
-      END_STATE();
-    case 12:
-      ACCEPT_TOKEN(sym_word);
-      if (lookahead == '-') ADVANCE(3);
-      if (('a' <= lookahead && lookahead <= 'z')) ADVANCE(12);
-      if (('0' <= lookahead && lookahead <= '9') ||
-          ('A' <= lookahead && lookahead <= 'Z') ||
-          lookahead == '_') ADVANCE(14);
-      END_STATE();
-    case 13:
-      ACCEPT_TOKEN(sym_word);
-      if (('a' <= lookahead && lookahead <= 'z')) ADVANCE(13);
-      END_STATE();
-    case 14:
-      ACCEPT_TOKEN(sym_word);
+      if (lookahead == '-') ADVANCE(1);
       if (('0' <= lookahead && lookahead <= '9') ||
           ('A' <= lookahead && lookahead <= 'Z') ||
           lookahead == '_' ||
-          ('a' <= lookahead && lookahead <= 'z')) ADVANCE(14);
+          ('a' <= lookahead && lookahead <= 'z') ||
+          (0xc0 <= lookahead && lookahead <= 0x1fff) ||
+          (0x3040 <= lookahead && lookahead <= 0xd7ff)) ADVANCE(15);
+      END_STATE();
+    case 2:
+      if (lookahead == '.') ADVANCE(19);
+      END_STATE();
+    case 3:
+      if (lookahead == '=') ADVANCE(19);
+      END_STATE();
+    case 4:
+      if (('0' <= lookahead && lookahead <= '9')) ADVANCE(16);
+      END_STATE();
+    case 5:
+      if (('0' <= lookahead && lookahead <= '9') ||
+          ('A' <= lookahead && lookahead <= 'Z') ||
+          lookahead == '_' ||
+          ('a' <= lookahead && lookahead <= 'z') ||
+          (0xc0 <= lookahead && lookahead <= 0x1fff) ||
+          (0x3040 <= lookahead && lookahead <= 0xd7ff)) ADVANCE(15);
+      END_STATE();
+    case 6:
+      if (lookahead != 0 &&
+          lookahead != '\n') ADVANCE(18);
+      END_STATE();
+    case 7:
+      ACCEPT_TOKEN(ts_builtin_sym_end);
+      END_STATE();
+    case 8:
+      ACCEPT_TOKEN(anon_sym_LF);
+      END_STATE();
+    case 9:
+      ACCEPT_TOKEN(anon_sym_LPAREN);
+      END_STATE();
+    case 10:
+      ACCEPT_TOKEN(anon_sym_RPAREN);
+      END_STATE();
+    case 11:
+      ACCEPT_TOKEN(anon_sym_COMMA);
+      END_STATE();
+    case 12:
+      ACCEPT_TOKEN(anon_sym_SEMI);
+      END_STATE();
+    case 13:
+      ACCEPT_TOKEN(anon_sym_LBRACE);
+      END_STATE();
+    case 14:
+      ACCEPT_TOKEN(anon_sym_RBRACE);
       END_STATE();
     case 15:
-      ACCEPT_TOKEN(sym_number);
-      if (('0' <= lookahead && lookahead <= '9')) ADVANCE(15);
+      ACCEPT_TOKEN(sym_word);
+      if (lookahead == '-') ADVANCE(1);
+      if (lookahead == '.') ADVANCE(5);
+      if (('0' <= lookahead && lookahead <= '9') ||
+          ('A' <= lookahead && lookahead <= 'Z') ||
+          lookahead == '_' ||
+          ('a' <= lookahead && lookahead <= 'z') ||
+          (0xc0 <= lookahead && lookahead <= 0x1fff) ||
+          (0x3040 <= lookahead && lookahead <= 0xd7ff)) ADVANCE(15);
       END_STATE();
     case 16:
-      ACCEPT_TOKEN(sym_text);
+      ACCEPT_TOKEN(sym_number);
+      if (lookahead == '.') ADVANCE(4);
+      if (('0' <= lookahead && lookahead <= '9') ||
+          lookahead == '_' ||
+          ('a' <= lookahead && lookahead <= 'z') ||
+          lookahead == 0xb5) ADVANCE(16);
       END_STATE();
     case 17:
       ACCEPT_TOKEN(sym_text);
-      if (lookahead == '"') ADVANCE(16);
-      if (lookahead == '\\') ADVANCE(4);
-      if (lookahead != 0 &&
-          lookahead != '\n') ADVANCE(17);
       END_STATE();
     case 18:
-      ACCEPT_TOKEN(sym_operator);
+      ACCEPT_TOKEN(sym_text);
+      if (lookahead == '"') ADVANCE(17);
+      if (lookahead == '\\') ADVANCE(6);
+      if (lookahead != 0 &&
+          lookahead != '\n') ADVANCE(18);
       END_STATE();
     case 19:
       ACCEPT_TOKEN(sym_operator);
-      if (lookahead == '=') ADVANCE(18);
       END_STATE();
     case 20:
+      ACCEPT_TOKEN(sym_operator);
+      if (lookahead == '/') ADVANCE(22);
+      END_STATE();
+    case 21:
+      ACCEPT_TOKEN(sym_operator);
+      if (lookahead == '=') ADVANCE(19);
+      END_STATE();
+    case 22:
       ACCEPT_TOKEN(sym_comment);
       if (lookahead != 0 &&
           lookahead != '\n' &&
-          lookahead != '\r') ADVANCE(20);
+          lookahead != '\r') ADVANCE(22);
       END_STATE();
     default:
       return false;
@@ -321,6 +353,7 @@ static const uint16_t ts_parse_table[LARGE_STATE_COUNT][SYMBOL_COUNT] = {
     [anon_sym_LPAREN] = ACTIONS(1),
     [anon_sym_RPAREN] = ACTIONS(1),
     [anon_sym_COMMA] = ACTIONS(1),
+    [anon_sym_SEMI] = ACTIONS(1),
     [anon_sym_LBRACE] = ACTIONS(1),
     [anon_sym_RBRACE] = ACTIONS(1),
     [sym_word] = ACTIONS(1),
@@ -340,11 +373,12 @@ static const uint16_t ts_parse_table[LARGE_STATE_COUNT][SYMBOL_COUNT] = {
     [anon_sym_LPAREN] = ACTIONS(9),
     [anon_sym_RPAREN] = ACTIONS(9),
     [anon_sym_COMMA] = ACTIONS(9),
+    [anon_sym_SEMI] = ACTIONS(9),
     [anon_sym_LBRACE] = ACTIONS(11),
     [sym_word] = ACTIONS(9),
     [sym_number] = ACTIONS(9),
     [sym_text] = ACTIONS(9),
-    [sym_operator] = ACTIONS(9),
+    [sym_operator] = ACTIONS(13),
     [sym_comment] = ACTIONS(3),
   },
   [STATE(2)] = {
@@ -352,17 +386,18 @@ static const uint16_t ts_parse_table[LARGE_STATE_COUNT][SYMBOL_COUNT] = {
     [sym_block] = STATE(6),
     [aux_sym_file_repeat1] = STATE(2),
     [aux_sym_statement_repeat1] = STATE(6),
-    [ts_builtin_sym_end] = ACTIONS(13),
-    [anon_sym_LF] = ACTIONS(15),
-    [anon_sym_LPAREN] = ACTIONS(18),
-    [anon_sym_RPAREN] = ACTIONS(18),
-    [anon_sym_COMMA] = ACTIONS(18),
-    [anon_sym_LBRACE] = ACTIONS(21),
-    [anon_sym_RBRACE] = ACTIONS(13),
-    [sym_word] = ACTIONS(18),
-    [sym_number] = ACTIONS(18),
-    [sym_text] = ACTIONS(18),
-    [sym_operator] = ACTIONS(18),
+    [ts_builtin_sym_end] = ACTIONS(15),
+    [anon_sym_LF] = ACTIONS(17),
+    [anon_sym_LPAREN] = ACTIONS(20),
+    [anon_sym_RPAREN] = ACTIONS(20),
+    [anon_sym_COMMA] = ACTIONS(20),
+    [anon_sym_SEMI] = ACTIONS(20),
+    [anon_sym_LBRACE] = ACTIONS(23),
+    [anon_sym_RBRACE] = ACTIONS(15),
+    [sym_word] = ACTIONS(20),
+    [sym_number] = ACTIONS(20),
+    [sym_text] = ACTIONS(20),
+    [sym_operator] = ACTIONS(26),
     [sym_comment] = ACTIONS(3),
   },
   [STATE(3)] = {
@@ -370,16 +405,17 @@ static const uint16_t ts_parse_table[LARGE_STATE_COUNT][SYMBOL_COUNT] = {
     [sym_block] = STATE(6),
     [aux_sym_file_repeat1] = STATE(5),
     [aux_sym_statement_repeat1] = STATE(6),
-    [anon_sym_LF] = ACTIONS(24),
+    [anon_sym_LF] = ACTIONS(29),
     [anon_sym_LPAREN] = ACTIONS(9),
     [anon_sym_RPAREN] = ACTIONS(9),
     [anon_sym_COMMA] = ACTIONS(9),
+    [anon_sym_SEMI] = ACTIONS(9),
     [anon_sym_LBRACE] = ACTIONS(11),
-    [anon_sym_RBRACE] = ACTIONS(26),
+    [anon_sym_RBRACE] = ACTIONS(31),
     [sym_word] = ACTIONS(9),
     [sym_number] = ACTIONS(9),
     [sym_text] = ACTIONS(9),
-    [sym_operator] = ACTIONS(9),
+    [sym_operator] = ACTIONS(13),
     [sym_comment] = ACTIONS(3),
   },
   [STATE(4)] = {
@@ -387,16 +423,17 @@ static const uint16_t ts_parse_table[LARGE_STATE_COUNT][SYMBOL_COUNT] = {
     [sym_block] = STATE(6),
     [aux_sym_file_repeat1] = STATE(2),
     [aux_sym_statement_repeat1] = STATE(6),
-    [ts_builtin_sym_end] = ACTIONS(28),
-    [anon_sym_LF] = ACTIONS(30),
+    [ts_builtin_sym_end] = ACTIONS(33),
+    [anon_sym_LF] = ACTIONS(35),
     [anon_sym_LPAREN] = ACTIONS(9),
     [anon_sym_RPAREN] = ACTIONS(9),
     [anon_sym_COMMA] = ACTIONS(9),
+    [anon_sym_SEMI] = ACTIONS(9),
     [anon_sym_LBRACE] = ACTIONS(11),
     [sym_word] = ACTIONS(9),
     [sym_number] = ACTIONS(9),
     [sym_text] = ACTIONS(9),
-    [sym_operator] = ACTIONS(9),
+    [sym_operator] = ACTIONS(13),
     [sym_comment] = ACTIONS(3),
   },
   [STATE(5)] = {
@@ -404,104 +441,111 @@ static const uint16_t ts_parse_table[LARGE_STATE_COUNT][SYMBOL_COUNT] = {
     [sym_block] = STATE(6),
     [aux_sym_file_repeat1] = STATE(2),
     [aux_sym_statement_repeat1] = STATE(6),
-    [anon_sym_LF] = ACTIONS(30),
+    [anon_sym_LF] = ACTIONS(35),
     [anon_sym_LPAREN] = ACTIONS(9),
     [anon_sym_RPAREN] = ACTIONS(9),
     [anon_sym_COMMA] = ACTIONS(9),
+    [anon_sym_SEMI] = ACTIONS(9),
     [anon_sym_LBRACE] = ACTIONS(11),
-    [anon_sym_RBRACE] = ACTIONS(32),
+    [anon_sym_RBRACE] = ACTIONS(37),
     [sym_word] = ACTIONS(9),
     [sym_number] = ACTIONS(9),
     [sym_text] = ACTIONS(9),
-    [sym_operator] = ACTIONS(9),
+    [sym_operator] = ACTIONS(13),
     [sym_comment] = ACTIONS(3),
   },
   [STATE(6)] = {
     [sym_block] = STATE(7),
     [aux_sym_statement_repeat1] = STATE(7),
-    [ts_builtin_sym_end] = ACTIONS(34),
-    [anon_sym_LF] = ACTIONS(34),
-    [anon_sym_LPAREN] = ACTIONS(36),
-    [anon_sym_RPAREN] = ACTIONS(36),
-    [anon_sym_COMMA] = ACTIONS(36),
+    [ts_builtin_sym_end] = ACTIONS(39),
+    [anon_sym_LF] = ACTIONS(39),
+    [anon_sym_LPAREN] = ACTIONS(41),
+    [anon_sym_RPAREN] = ACTIONS(41),
+    [anon_sym_COMMA] = ACTIONS(41),
+    [anon_sym_SEMI] = ACTIONS(41),
     [anon_sym_LBRACE] = ACTIONS(11),
-    [anon_sym_RBRACE] = ACTIONS(34),
-    [sym_word] = ACTIONS(36),
-    [sym_number] = ACTIONS(36),
-    [sym_text] = ACTIONS(36),
-    [sym_operator] = ACTIONS(36),
+    [anon_sym_RBRACE] = ACTIONS(39),
+    [sym_word] = ACTIONS(41),
+    [sym_number] = ACTIONS(41),
+    [sym_text] = ACTIONS(41),
+    [sym_operator] = ACTIONS(43),
     [sym_comment] = ACTIONS(3),
   },
   [STATE(7)] = {
     [sym_block] = STATE(7),
     [aux_sym_statement_repeat1] = STATE(7),
-    [ts_builtin_sym_end] = ACTIONS(38),
-    [anon_sym_LF] = ACTIONS(38),
-    [anon_sym_LPAREN] = ACTIONS(40),
-    [anon_sym_RPAREN] = ACTIONS(40),
-    [anon_sym_COMMA] = ACTIONS(40),
-    [anon_sym_LBRACE] = ACTIONS(43),
-    [anon_sym_RBRACE] = ACTIONS(38),
-    [sym_word] = ACTIONS(40),
-    [sym_number] = ACTIONS(40),
-    [sym_text] = ACTIONS(40),
-    [sym_operator] = ACTIONS(40),
+    [ts_builtin_sym_end] = ACTIONS(45),
+    [anon_sym_LF] = ACTIONS(45),
+    [anon_sym_LPAREN] = ACTIONS(47),
+    [anon_sym_RPAREN] = ACTIONS(47),
+    [anon_sym_COMMA] = ACTIONS(47),
+    [anon_sym_SEMI] = ACTIONS(47),
+    [anon_sym_LBRACE] = ACTIONS(50),
+    [anon_sym_RBRACE] = ACTIONS(45),
+    [sym_word] = ACTIONS(47),
+    [sym_number] = ACTIONS(47),
+    [sym_text] = ACTIONS(47),
+    [sym_operator] = ACTIONS(53),
     [sym_comment] = ACTIONS(3),
   },
   [STATE(8)] = {
-    [ts_builtin_sym_end] = ACTIONS(46),
-    [anon_sym_LF] = ACTIONS(46),
-    [anon_sym_LPAREN] = ACTIONS(46),
-    [anon_sym_RPAREN] = ACTIONS(46),
-    [anon_sym_COMMA] = ACTIONS(46),
-    [anon_sym_LBRACE] = ACTIONS(46),
-    [anon_sym_RBRACE] = ACTIONS(46),
-    [sym_word] = ACTIONS(46),
-    [sym_number] = ACTIONS(46),
-    [sym_text] = ACTIONS(46),
-    [sym_operator] = ACTIONS(46),
+    [ts_builtin_sym_end] = ACTIONS(56),
+    [anon_sym_LF] = ACTIONS(56),
+    [anon_sym_LPAREN] = ACTIONS(56),
+    [anon_sym_RPAREN] = ACTIONS(56),
+    [anon_sym_COMMA] = ACTIONS(56),
+    [anon_sym_SEMI] = ACTIONS(56),
+    [anon_sym_LBRACE] = ACTIONS(56),
+    [anon_sym_RBRACE] = ACTIONS(56),
+    [sym_word] = ACTIONS(56),
+    [sym_number] = ACTIONS(56),
+    [sym_text] = ACTIONS(56),
+    [sym_operator] = ACTIONS(58),
     [sym_comment] = ACTIONS(3),
   },
   [STATE(9)] = {
-    [ts_builtin_sym_end] = ACTIONS(13),
-    [anon_sym_LF] = ACTIONS(13),
-    [anon_sym_LPAREN] = ACTIONS(13),
-    [anon_sym_RPAREN] = ACTIONS(13),
-    [anon_sym_COMMA] = ACTIONS(13),
-    [anon_sym_LBRACE] = ACTIONS(13),
-    [anon_sym_RBRACE] = ACTIONS(13),
-    [sym_word] = ACTIONS(13),
-    [sym_number] = ACTIONS(13),
-    [sym_text] = ACTIONS(13),
-    [sym_operator] = ACTIONS(13),
+    [ts_builtin_sym_end] = ACTIONS(15),
+    [anon_sym_LF] = ACTIONS(15),
+    [anon_sym_LPAREN] = ACTIONS(15),
+    [anon_sym_RPAREN] = ACTIONS(15),
+    [anon_sym_COMMA] = ACTIONS(15),
+    [anon_sym_SEMI] = ACTIONS(15),
+    [anon_sym_LBRACE] = ACTIONS(15),
+    [anon_sym_RBRACE] = ACTIONS(15),
+    [sym_word] = ACTIONS(15),
+    [sym_number] = ACTIONS(15),
+    [sym_text] = ACTIONS(15),
+    [sym_operator] = ACTIONS(60),
     [sym_comment] = ACTIONS(3),
   },
   [STATE(10)] = {
-    [ts_builtin_sym_end] = ACTIONS(48),
-    [anon_sym_LF] = ACTIONS(48),
-    [anon_sym_LPAREN] = ACTIONS(48),
-    [anon_sym_RPAREN] = ACTIONS(48),
-    [anon_sym_COMMA] = ACTIONS(48),
-    [anon_sym_LBRACE] = ACTIONS(48),
-    [anon_sym_RBRACE] = ACTIONS(48),
-    [sym_word] = ACTIONS(48),
-    [sym_number] = ACTIONS(48),
-    [sym_text] = ACTIONS(48),
-    [sym_operator] = ACTIONS(48),
+    [ts_builtin_sym_end] = ACTIONS(62),
+    [anon_sym_LF] = ACTIONS(62),
+    [anon_sym_LPAREN] = ACTIONS(62),
+    [anon_sym_RPAREN] = ACTIONS(62),
+    [anon_sym_COMMA] = ACTIONS(62),
+    [anon_sym_SEMI] = ACTIONS(62),
+    [anon_sym_LBRACE] = ACTIONS(62),
+    [anon_sym_RBRACE] = ACTIONS(62),
+    [sym_word] = ACTIONS(62),
+    [sym_number] = ACTIONS(62),
+    [sym_text] = ACTIONS(62),
+    [sym_operator] = ACTIONS(64),
     [sym_comment] = ACTIONS(3),
   },
   [STATE(11)] = {
-    [ts_builtin_sym_end] = ACTIONS(50),
-    [anon_sym_LF] = ACTIONS(50),
-    [anon_sym_LPAREN] = ACTIONS(50),
-    [anon_sym_RPAREN] = ACTIONS(50),
-    [anon_sym_COMMA] = ACTIONS(50),
-    [anon_sym_LBRACE] = ACTIONS(50),
-    [anon_sym_RBRACE] = ACTIONS(50),
-    [sym_word] = ACTIONS(50),
-    [sym_number] = ACTIONS(50),
-    [sym_text] = ACTIONS(50),
-    [sym_operator] = ACTIONS(50),
+    [ts_builtin_sym_end] = ACTIONS(66),
+    [anon_sym_LF] = ACTIONS(66),
+    [anon_sym_LPAREN] = ACTIONS(66),
+    [anon_sym_RPAREN] = ACTIONS(66),
+    [anon_sym_COMMA] = ACTIONS(66),
+    [anon_sym_SEMI] = ACTIONS(66),
+    [anon_sym_LBRACE] = ACTIONS(66),
+    [anon_sym_RBRACE] = ACTIONS(66),
+    [sym_word] = ACTIONS(66),
+    [sym_number] = ACTIONS(66),
+    [sym_text] = ACTIONS(66),
+    [sym_operator] = ACTIONS(68),
     [sym_comment] = ACTIONS(3),
   },
 };
@@ -510,40 +554,40 @@ static const uint16_t ts_small_parse_table[] = {
   [0] = 3,
     ACTIONS(3), 1,
       sym_comment,
-    ACTIONS(28), 1,
+    ACTIONS(33), 1,
       ts_builtin_sym_end,
-    ACTIONS(52), 1,
+    ACTIONS(70), 1,
       anon_sym_LF,
   [10] = 3,
     ACTIONS(3), 1,
       sym_comment,
-    ACTIONS(32), 1,
+    ACTIONS(37), 1,
       anon_sym_RBRACE,
-    ACTIONS(52), 1,
+    ACTIONS(70), 1,
       anon_sym_LF,
   [20] = 3,
     ACTIONS(3), 1,
       sym_comment,
-    ACTIONS(52), 1,
+    ACTIONS(70), 1,
       anon_sym_LF,
-    ACTIONS(54), 1,
+    ACTIONS(72), 1,
       ts_builtin_sym_end,
   [30] = 3,
     ACTIONS(3), 1,
       sym_comment,
-    ACTIONS(52), 1,
+    ACTIONS(70), 1,
       anon_sym_LF,
-    ACTIONS(56), 1,
+    ACTIONS(74), 1,
       anon_sym_RBRACE,
   [40] = 2,
     ACTIONS(3), 1,
       sym_comment,
-    ACTIONS(58), 1,
+    ACTIONS(76), 1,
       ts_builtin_sym_end,
   [47] = 2,
     ACTIONS(3), 1,
       sym_comment,
-    ACTIONS(52), 1,
+    ACTIONS(70), 1,
       anon_sym_LF,
 };
 
@@ -564,27 +608,35 @@ static const TSParseActionEntry ts_parse_actions[] = {
   [7] = {.entry = {.count = 1, .reusable = true}}, SHIFT(4),
   [9] = {.entry = {.count = 1, .reusable = true}}, SHIFT(6),
   [11] = {.entry = {.count = 1, .reusable = true}}, SHIFT(3),
-  [13] = {.entry = {.count = 1, .reusable = true}}, REDUCE(aux_sym_file_repeat1, 2, 0, 0),
-  [15] = {.entry = {.count = 2, .reusable = true}}, REDUCE(aux_sym_file_repeat1, 2, 0, 0), SHIFT_REPEAT(2),
-  [18] = {.entry = {.count = 2, .reusable = true}}, REDUCE(aux_sym_file_repeat1, 2, 0, 0), SHIFT_REPEAT(6),
-  [21] = {.entry = {.count = 2, .reusable = true}}, REDUCE(aux_sym_file_repeat1, 2, 0, 0), SHIFT_REPEAT(3),
-  [24] = {.entry = {.count = 1, .reusable = true}}, SHIFT(5),
-  [26] = {.entry = {.count = 1, .reusable = true}}, SHIFT(8),
-  [28] = {.entry = {.count = 1, .reusable = true}}, REDUCE(sym_file, 1, 0, 0),
-  [30] = {.entry = {.count = 1, .reusable = true}}, SHIFT(2),
-  [32] = {.entry = {.count = 1, .reusable = true}}, SHIFT(10),
-  [34] = {.entry = {.count = 1, .reusable = true}}, REDUCE(sym_statement, 1, 0, 0),
-  [36] = {.entry = {.count = 1, .reusable = true}}, SHIFT(7),
-  [38] = {.entry = {.count = 1, .reusable = true}}, REDUCE(aux_sym_statement_repeat1, 2, 0, 0),
-  [40] = {.entry = {.count = 2, .reusable = true}}, REDUCE(aux_sym_statement_repeat1, 2, 0, 0), SHIFT_REPEAT(7),
-  [43] = {.entry = {.count = 2, .reusable = true}}, REDUCE(aux_sym_statement_repeat1, 2, 0, 0), SHIFT_REPEAT(3),
-  [46] = {.entry = {.count = 1, .reusable = true}}, REDUCE(sym_block, 2, 0, 0),
-  [48] = {.entry = {.count = 1, .reusable = true}}, REDUCE(sym_block, 3, 0, 0),
-  [50] = {.entry = {.count = 1, .reusable = true}}, REDUCE(sym_block, 4, 0, 0),
-  [52] = {.entry = {.count = 1, .reusable = true}}, SHIFT(9),
-  [54] = {.entry = {.count = 1, .reusable = true}}, REDUCE(sym_file, 2, 0, 0),
-  [56] = {.entry = {.count = 1, .reusable = true}}, SHIFT(11),
-  [58] = {.entry = {.count = 1, .reusable = true}},  ACCEPT_INPUT(),
+  [13] = {.entry = {.count = 1, .reusable = false}}, SHIFT(6),
+  [15] = {.entry = {.count = 1, .reusable = true}}, REDUCE(aux_sym_file_repeat1, 2, 0, 0),
+  [17] = {.entry = {.count = 2, .reusable = true}}, REDUCE(aux_sym_file_repeat1, 2, 0, 0), SHIFT_REPEAT(2),
+  [20] = {.entry = {.count = 2, .reusable = true}}, REDUCE(aux_sym_file_repeat1, 2, 0, 0), SHIFT_REPEAT(6),
+  [23] = {.entry = {.count = 2, .reusable = true}}, REDUCE(aux_sym_file_repeat1, 2, 0, 0), SHIFT_REPEAT(3),
+  [26] = {.entry = {.count = 2, .reusable = false}}, REDUCE(aux_sym_file_repeat1, 2, 0, 0), SHIFT_REPEAT(6),
+  [29] = {.entry = {.count = 1, .reusable = true}}, SHIFT(5),
+  [31] = {.entry = {.count = 1, .reusable = true}}, SHIFT(8),
+  [33] = {.entry = {.count = 1, .reusable = true}}, REDUCE(sym_file, 1, 0, 0),
+  [35] = {.entry = {.count = 1, .reusable = true}}, SHIFT(2),
+  [37] = {.entry = {.count = 1, .reusable = true}}, SHIFT(10),
+  [39] = {.entry = {.count = 1, .reusable = true}}, REDUCE(sym_statement, 1, 0, 0),
+  [41] = {.entry = {.count = 1, .reusable = true}}, SHIFT(7),
+  [43] = {.entry = {.count = 1, .reusable = false}}, SHIFT(7),
+  [45] = {.entry = {.count = 1, .reusable = true}}, REDUCE(aux_sym_statement_repeat1, 2, 0, 0),
+  [47] = {.entry = {.count = 2, .reusable = true}}, REDUCE(aux_sym_statement_repeat1, 2, 0, 0), SHIFT_REPEAT(7),
+  [50] = {.entry = {.count = 2, .reusable = true}}, REDUCE(aux_sym_statement_repeat1, 2, 0, 0), SHIFT_REPEAT(3),
+  [53] = {.entry = {.count = 2, .reusable = false}}, REDUCE(aux_sym_statement_repeat1, 2, 0, 0), SHIFT_REPEAT(7),
+  [56] = {.entry = {.count = 1, .reusable = true}}, REDUCE(sym_block, 2, 0, 0),
+  [58] = {.entry = {.count = 1, .reusable = false}}, REDUCE(sym_block, 2, 0, 0),
+  [60] = {.entry = {.count = 1, .reusable = false}}, REDUCE(aux_sym_file_repeat1, 2, 0, 0),
+  [62] = {.entry = {.count = 1, .reusable = true}}, REDUCE(sym_block, 3, 0, 0),
+  [64] = {.entry = {.count = 1, .reusable = false}}, REDUCE(sym_block, 3, 0, 0),
+  [66] = {.entry = {.count = 1, .reusable = true}}, REDUCE(sym_block, 4, 0, 0),
+  [68] = {.entry = {.count = 1, .reusable = false}}, REDUCE(sym_block, 4, 0, 0),
+  [70] = {.entry = {.count = 1, .reusable = true}}, SHIFT(9),
+  [72] = {.entry = {.count = 1, .reusable = true}}, REDUCE(sym_file, 2, 0, 0),
+  [74] = {.entry = {.count = 1, .reusable = true}}, SHIFT(11),
+  [76] = {.entry = {.count = 1, .reusable = true}},  ACCEPT_INPUT(),
 };
 
 #ifdef __cplusplus

@@ -16,16 +16,13 @@ const colours = {
 /** Makes the language of the editor from the words that the checker knows. */
 function languageOf(/** @type {Group[]} */ vocabulary) {
   const kinds = new Map(vocabulary.flatMap((group) => group.words.map((word) => [word.text, colours[group.name]])));
-  const hyphenated = [...kinds.keys()].filter((word) => word.includes('-'));
   return CodeMirror.StreamLanguage.define({
     token(stream) {
       if (stream.eatSpace()) return null;
-      if (stream.match(/^#.*/)) return 'comment';
+      if (stream.match(/^(?:#|\/\/).*/)) return 'comment';
       if (stream.match(/^"(?:[^"\\]|\\.)*"?/)) return 'string';
-      if (stream.match(/^\d+/)) return 'number';
-      const long = hyphenated.find((word) => stream.match(new RegExp(`^${word}(?![\\w-])`)));
-      if (long) return kinds.get(long);
-      const word = stream.match(/^\w+/);
+      if (stream.match(/^\d(?:\.\d|[\wµ])*/)) return 'number';
+      const word = stream.match(/^[\p{L}_](?:[-.]?[\p{L}\p{M}\w])*/u);
       if (!word) {
         stream.next();
         return null;
