@@ -14,7 +14,7 @@ type place struct {
 	i      int // the index of the token; len(row.tokens) at the end of the line
 	t      lexer.Token
 	before lexer.Token
-	want   string          // what the grammar expected, for people; "" if nothing
+	want   expectation     // what the grammar expected, for people; "" if nothing
 	named  map[string]bool // the locks and resources of the file
 	isLet  func(name string) bool
 }
@@ -89,9 +89,9 @@ func (p *place) sweepHint() string {
 		return "give it a name: `sweep \"pauses\" " + p.rest(0) + " {`"
 	case p.i == 1 && p.t.Type == tokIdent && next("in"):
 		return "give it a name: `sweep \"pauses\" over " + p.rest(0) + " {`"
-	case p.want == "`{`" && (p.t.Value == "to" || p.t.Value == "until") && p.before.Type == tokInt:
+	case p.want == wantToken("{") && (p.t.Value == "to" || p.t.Value == "until") && p.before.Type == tokInt:
 		return "a range has two dots: `" + p.before.Value + ".." + p.token(1).Value + "`"
-	case p.want == "`{`" && slices.ContainsFunc(p.row.tokens[p.i:], func(t lexer.Token) bool { return t.Value == "in" }):
+	case p.want == wantToken("{") && slices.ContainsFunc(p.row.tokens[p.i:], func(t lexer.Token) bool { return t.Value == "in" }):
 		return "`by` joins what varies: `over lease in 1..20 by stall in 0..30`"
 	case p.t.Value == "," && p.has("in") && p.has("("):
 		return "values stand without parentheses: `in 1, 2, 3`"
@@ -111,15 +111,15 @@ func (p *place) blockHint() suggestion {
 		return suggestion{hint: "give it a name: `sweep \"pauses\" over stall in 1..20 {`"}
 	case header && p.i == 1:
 		return suggestion{hint: "give it a name: `" + p.first() + " \"" + map[string]string{"run": "fenced", "explore": "every pause"}[p.first()] + "\" {`"}
-	case p.want == "`over`":
+	case p.want == wantToken("over"):
 		return suggestion{hint: "say what varies: `sweep " + p.before.Value + " over stall in 1..20 {`"}
-	case p.want == "`in`":
+	case p.want == wantToken("in"):
 		return suggestion{hint: "say which values: `over " + p.before.Value + " in 1..20`"}
-	case p.want == "`{`" && p.first() == "}":
+	case p.want == wantToken("{") && p.first() == "}":
 		return suggestion{hint: "the block after `when` opens with {"}
-	case p.want == "`{`" && slices.Contains([]string{"do", "then", "begin"}, p.t.Value):
+	case p.want == wantToken("{") && slices.Contains([]string{"do", "then", "begin"}, p.t.Value):
 		return suggestion{hint: "write { in place of `" + p.t.Value + "`"}
-	case p.want == "`{`":
+	case p.want == wantToken("{"):
 		return suggestion{hint: "end the line with {"}
 	case p.first() == "lock" && p.i == 2 && settingHint(p.first(), p.row.tokens[1:]) != "":
 		return suggestion{hint: settingHint(p.first(), p.row.tokens[1:])}
@@ -149,15 +149,15 @@ func (p *place) blockHint() suggestion {
 // letHint is about the lines of lets, and of formulas.
 func (p *place) letHint() string {
 	switch {
-	case p.first() == "let" && p.want == "`=`" && p.t.Value == "in":
+	case p.first() == "let" && p.want == wantToken("=") && p.t.Value == "in":
 		return "a let is one number; a sweep varies it, and `any 1..5` leaves it open"
 	case p.first() == "let" && p.t.Value == ",":
 		return "one let stands on a line"
-	case p.first() == "let" && (p.want == "`=`" || p.before.Value == "=" && p.end()):
+	case p.first() == "let" && (p.want == wantToken("=") || p.before.Value == "=" && p.end()):
 		return p.row.repairedLet()
-	case p.anyWithoutValues() || p.before.Value == "any" && p.want == "a number":
+	case p.anyWithoutValues() || p.before.Value == "any" && p.want == wantNumber:
 		return "write the values after `any`: `any 0..30`, `any 3, 7`, `any s1..s5`"
-	case p.want == "a number" && p.t.Type == tokString:
+	case p.want == wantNumber && p.t.Type == tokString:
 		return "a number stands without quotes"
 	case p.t.Value == wordMe && p.want != "":
 		return meHint
@@ -237,20 +237,20 @@ func (p *place) foreignSuffixHint() string {
 // suffixHint is about what follows a verb.
 func (p *place) suffixHint() string {
 	switch {
-	case p.want == "`every`" && p.before.Value == "retry" && p.token(1).Value == "times":
+	case p.want == wantToken("every") && p.before.Value == "retry" && p.token(1).Value == "times":
 		return "retries end at a tick: `retry every K until T`"
-	case p.want == "`every`" && p.before.Value == "retry" && p.t.Type == tokInt:
+	case p.want == wantToken("every") && p.before.Value == "retry" && p.t.Type == tokInt:
 		return "write `retry every " + p.t.Value + "`"
-	case p.want == "`every`" && p.before.Value == "retry":
+	case p.want == wantToken("every") && p.before.Value == "retry":
 		return "write `retry every 1`"
-	case p.want == "`every`" && (p.before.Value == "watchdog" || p.before.Value == string(Keepalive)) && p.t.Type == tokInt:
+	case p.want == wantToken("every") && (p.before.Value == "watchdog" || p.before.Value == string(Keepalive)) && p.t.Type == tokInt:
 		return "write `" + p.before.Value + " every " + p.t.Value + "`"
 	case p.end():
-	case p.want == "a number" && p.before.Value == "ttl" && endless(p.t.Value):
+	case p.want == wantNumber && p.before.Value == "ttl" && endless(p.t.Value):
 		return "write `ttl none`"
-	case p.want == "a number" && p.before.Value == "until" && endless(p.t.Value):
+	case p.want == wantNumber && p.before.Value == "until" && endless(p.t.Value):
 		return untilHint
-	case p.want == "a number" && preposition(p.t.Value) && p.token(1).Type == tokInt && slices.Contains([]string{"up", partArrives, partReply, "until"}, p.before.Value):
+	case p.want == wantNumber && preposition(p.t.Value) && p.token(1).Type == tokInt && slices.Contains([]string{"up", partArrives, partReply, "until"}, p.before.Value):
 		return "write `" + strings.Replace(p.before.Value, "up", "give up", 1) + " +" + p.token(1).Value + "`"
 	case p.t.Value == "every" && p.before.Value == "watchdog":
 		return "a watchdog is started by `acquire ttl N watchdog every K`"
@@ -302,13 +302,13 @@ func (p *place) claimHint() string {
 		return ""
 	}
 	switch {
-	case p.want == "a claim" && p.t.Type == tokString:
+	case p.want == wantClaim && p.t.Type == tokString:
 		return "write `expect final " + p.t.Value + "`"
 	case p.before.Value == "no" && p.t.Value == "-":
 		return "write `expect no " + p.rest(1) + "`"
 	case slices.Contains([]string{"is", "equals", "be"}, p.before.Value):
 		return "leave `" + p.before.Value + "` out: a claim names the value itself"
-	case p.want == "a claim" && p.t.Type == tokInt && (isMeasure(p.token(1).Value) || isLaw(p.token(1).Value)):
+	case p.want == wantClaim && p.t.Type == tokInt && (isMeasure(p.token(1).Value) || isLaw(p.token(1).Value)):
 		return "write `expect " + p.token(1).Value + " " + p.t.Value + "`"
 	case p.has("iff"):
 	case p.t.Value == "=" || p.t.Value == "==":

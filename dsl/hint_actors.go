@@ -13,17 +13,17 @@ func (p *place) timeHint() string {
 		return "write `at 0 A acquire ttl 10`"
 	case p.end() && p.i == 1 && first == "every":
 		return "write `every 5 from 5 to 30 A renew ttl 10`"
-	case p.want == "a client" && p.has("cut", "heal"):
+	case p.want == wantClient && p.has("cut", "heal"):
 		return "write `" + p.before.Value + " A from s1..s3`"
-	case p.want == "`from`" && first == "every":
+	case p.want == wantToken("from") && first == "every":
 		return "say how long: `every " + p.before.Value + " from 5 to 30 A renew ttl 10`"
-	case p.want == "`to`" && first == "every":
+	case p.want == wantToken("to") && first == "every":
 		return "say where it ends: `from " + p.before.Value + " to 30`"
 	case first == "at" && p.i == 1 && p.t.Type == tokServer:
 		return "the time is missing: write `at 0 " + p.rest(0) + "`"
 	case first == "at" && p.i == 2 && (p.t.Value == "," || p.t.Value == "..") && p.before.Type == tokIdent && !p.isLet(p.before.Value):
 		return "the time is missing: write `at 0 " + p.rest(-1) + "`"
-	case first != "at" || p.has("expect") || !strings.HasPrefix(p.want, "an actor"):
+	case first != "at" || p.has("expect") || p.want != wantActor:
 		return ""
 	case p.t.Value == "..":
 		return "`at` names one tick; `every 1 from " + p.before.Value + " to " + p.token(1).Value + " A …` repeats a line"
@@ -51,12 +51,12 @@ func (p *place) rangeHint() string {
 
 // actorHint is about who does what.
 func (p *place) actorHint() string {
-	if p.want != "a verb" && !strings.HasPrefix(p.want, "a server") || p.i == 0 {
+	if p.want != wantVerb && p.want != wantServer || p.i == 0 {
 		return ""
 	}
 	name, verb := p.before.Value, p.token(1)
 	switch {
-	case p.before.Value == "any" && p.t.Value != "" && strings.HasPrefix(p.want, "a server"):
+	case p.before.Value == "any" && p.t.Value != "" && p.want == wantServer:
 		if strings.HasPrefix(strings.ToLower(p.t.Value), "server") {
 			return "name the servers: `any s1..s5`"
 		}
@@ -67,7 +67,7 @@ func (p *place) actorHint() string {
 		return "write `when " + p.t.Value + " {`"
 	case (p.before.Value == "on" || p.before.Value == "..") && p.t.Type == tokInt:
 		return "servers are called s1, s2 and so on: write `s" + p.t.Value + "`"
-	case p.want != "a verb":
+	case p.want != wantVerb:
 		return ""
 	case p.anyWithoutValues():
 		return "write the values after `any`: `any 0..30`, `any 3, 7`, `any s1..s5`"

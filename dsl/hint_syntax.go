@@ -1,15 +1,17 @@
 package dsl
 
 import (
+	"errors"
 	"slices"
 	"strings"
 
+	"github.com/alecthomas/participle/v2"
 	"github.com/alecthomas/participle/v2/lexer"
 )
 
-// unexpected words a line that the grammar does not take: where it stopped, and what could have stood there. message is
-// participle's, from which only the first production that it expected is read; "" if it expected nothing more.
-func (f *file) unexpected(r *row, pos lexer.Position, message string) {
+// unexpected words a line that the grammar does not take: where it stopped, and what could have stood there. expected
+// starts with the production that the parser expected; "" if it expected nothing more.
+func (f *file) unexpected(r *row, pos lexer.Position, expected string) {
 	i := 0
 	for i < len(r.tokens) && r.tokens[i].Pos.Offset < pos.Offset {
 		i++
@@ -36,7 +38,6 @@ func (f *file) unexpected(r *row, pos lexer.Position, message string) {
 	if i > 0 {
 		before = r.tokens[i-1]
 	}
-	_, expected, _ := strings.Cut(message, "(expected ")
 	want := wanted(expected, before.Value)
 	p := place{row: r, i: i, before: before, want: want, named: f.named, isLet: f.isLet}
 	p.t = p.token(0)
@@ -69,7 +70,7 @@ func (f *file) unexpected(r *row, pos lexer.Position, message string) {
 	case want != "" && i > 1 && strings.Contains(comparisons, " "+before.Value+" ") && isSetting(r.tokens[i-2].Value) && !compared(r.tokens[i-2].Value):
 		f.syntaxFault(r, CodeSettingRef, f.tokenSpan(r.tokens[i-2]), notANumber(r.tokens[i-2].Value), conditionsCompare(), wordHint)
 	case want != "":
-		f.syntaxFaultWith(r, CodeSyntax, at, "expected "+want+" after "+quote(before.Value)+", found "+found, "", p.strayHint())
+		f.syntaxFaultWith(r, CodeSyntax, at, "expected "+string(want)+" after "+quote(before.Value)+", found "+found, "", p.strayHint())
 	default:
 		f.syntaxFaultWith(r, CodeSyntax, at, "unexpected "+found, "Nothing more was expected on this line.", p.strayHint())
 	}
@@ -87,10 +88,36 @@ const wordHint = "set it in a run or sweep block, and claim there what holds wit
 
 func notANumber(setting string) string { return "the setting " + quote(setting) + " is not a number" }
 
-const wantText = "a text in quotes"
+// expectation is what the grammar expected. Its value is the wording for messages; hints compare it with the constants only.
+type expectation string
+
+const (
+	wantText   expectation = "a text in quotes"
+	wantNumber expectation = "a number"
+	wantVerb   expectation = "a verb"
+	wantClaim  expectation = "a claim"
+	wantClient expectation = "a client"
+	wantActor  expectation = "an actor"
+	wantServer expectation = "a server such as s1 or s2..s4"
+)
+
+func wantToken(token string) expectation { return expectation(quote(token)) }
+
+// expectedProduction returns the production that a parse error expected. Our own productions name it in a field. For those
+// declared by tags, participle reveals it only in its message, and not at all for the choice between a verb and `use`.
+func expectedProduction(err participle.Error) string {
+	if token, ok := errors.AsType[*participle.UnexpectedTokenError](err); ok && token.Expect != "" {
+		return token.Expect
+	}
+	const marker = "(expected "
+	if i := strings.LastIndex(err.Message(), marker); i >= 0 { // the user's token comes first, and may contain the marker
+		return err.Message()[i+len(marker):]
+	}
+	return "Doing"
+}
 
 // wanted names the first thing that the grammar expected, for people.
-func wanted(expected, before string) string {
+func wanted(expected, before string) expectation {
 	expected = strings.ToLower(expected) // participle spells productions that parse themselves as the code does, and others in capitals
 	switch {
 	case strings.HasPrefix(expected, "(<int>") || strings.HasPrefix(expected, "expr") || strings.HasPrefix(expected, "term") ||
@@ -98,10 +125,10 @@ func wanted(expected, before string) string {
 		if before == "iff" || before == "where" {
 			return "a condition"
 		}
-		return "a number"
+		return wantNumber
 	case strings.HasPrefix(expected, `"`):
 		word, _, _ := strings.Cut(expected[1:], `"`)
-		return "`" + word + "`"
+		return wantToken(word)
 	}
 	production := expected
 	if i := strings.IndexAny(production, " +*?)"); i >= 0 {
@@ -109,31 +136,31 @@ func wanted(expected, before string) string {
 	}
 	switch production {
 	case "doing":
-		return "a verb"
+		return wantVerb
 	case "retry":
-		return "`every`"
+		return wantToken("every")
 	case "servers", "servername":
-		return "a server such as s1 or s2..s4"
+		return wantServer
 	case "quoted", "ownerid":
 		return wantText
 	case "clients":
-		return "a client"
+		return wantClient
 	case "axis":
 		return "a let or a setting"
 	case "axisitem", "settingvalue":
 		return "a value"
 	case "claim":
-		return "a claim"
+		return wantClaim
 	case "guard":
 		return "`version`, `lock` or `before`"
 	case "(netpart":
-		return "an actor"
+		return wantActor
 	case `(("value"`:
 		return "a client, `nobody` or `value`"
 	case "word":
 		switch before {
 		case "at", "cut", "heal":
-			return "a client"
+			return wantClient
 		case "let":
 			return "a name"
 		case "if":

@@ -397,7 +397,7 @@ func (f *file) parseRow(lex *lexer.PeekingLexer, r *row, inSteps bool) {
 			r.tree = tree
 			f.short = f.short || tree.short() || r.usesMe()
 			if at := r.bareOwner(); at > 0 && !inSteps {
-				f.unexpected(r, r.tokens[at].Pos, "(expected Quoted)")
+				f.unexpected(r, r.tokens[at].Pos, "Quoted")
 			}
 		case tree.unknownWord(f.named):
 			// The checker says more about the word than can be said about what follows it.
@@ -409,10 +409,6 @@ func (f *file) parseRow(lex *lexer.PeekingLexer, r *row, inSteps bool) {
 	}
 	var perr participle.Error
 	if errors.As(err, &perr) {
-		message := perr.Message()
-		if !strings.Contains(message, "(expected ") {
-			message = "(expected Doing" // the one choice that participle does not tell
-		}
-		f.unexpected(r, perr.Position(), message)
+		f.unexpected(r, perr.Position(), expectedProduction(perr))
 	}
 }

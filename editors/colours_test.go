@@ -31,6 +31,7 @@ var looks = map[string]look{
 	"settings":     {"support.type.setting", "dlkSetting", "Type", "type"},
 	"laws":         {"entity.name.type.law", "dlkLaw", "Special", "type.builtin"},
 	"claims":       {"keyword.other.claim", "dlkClaim", "Keyword", "keyword"},
+	"profiles":     {"constant.language.profile", "dlkProfile", "Constant", "constant"},
 	"others":       {"keyword.other.word", "dlkWord", "Keyword", "keyword"},
 	"comment":      {"comment.line.number-sign", "dlkComment", "Comment", "comment"},
 	"text":         {"string.quoted.double", "dlkText", "String", "string"},
@@ -107,6 +108,8 @@ func vim() []byte {
 	var out bytes.Buffer
 	fmt.Fprintf(&out, "\" Colours of dlock schedules, %s.\nif exists('b:current_syntax')\n  finish\nendif\n\n", made)
 	fmt.Fprint(&out, "syntax iskeyword 48-57,65-90,95,97-122,181,192-255\n") // the letters of names
+	// A name such as api-server is consumed whole, so that its parts get no colours.
+	fmt.Fprintln(&out, `syntax match dlkName /\<\k\+\%([-.]\k\+\)\+/ transparent contains=NONE`)
 	all := rules()
 	slices.Reverse(all) // in Vim the last rule counts
 	for _, r := range all {
@@ -115,7 +118,7 @@ func vim() []byte {
 			match = `\%(` + strings.ReplaceAll(strings.Join(r.words, `\|`), " ", `[ \t]\+`) + `\)`
 		}
 		if r.look != looks["comment"] {
-			match = `\%(\k[-.]\)\@5<!\<` + match + `\>\%([-.]\k\)\@!`
+			match = `\<` + match + `\>\%([-.]\k\)\@!`
 		}
 		fmt.Fprintf(&out, "syntax match %s /%s/\n", r.group, match)
 	}

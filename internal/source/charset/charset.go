@@ -62,7 +62,8 @@ func fromWindows1252(src []byte) []byte {
 		// A letter before a closing quote or a no-break space, as in “CAFÉ”, is valid UTF-8 by accident.
 		_, size := utf8.DecodeRune(src[i:])
 		mixed := size > 1 && (b <= 0xC3 || b == 0xE2 || src[i+1] != 0x94 && src[i+1] != 0xA0)
-		if r == 0 || mixed || accented > maxAccented {
+		control := r < ' ' && r != '\t' && r != '\n' && r != '\r' // a binary file
+		if control || mixed || accented > maxAccented {
 			return src
 		}
 		out = utf8.AppendRune(out, r)

@@ -5,7 +5,7 @@ const {EditorView, EditorState, StateEffect, StateField, Decoration, WidgetType,
 
 // The colour of a group of words; what has none is plain.
 const colours = {
-  verbs: 'keyword', lines: 'definitionKeyword', claims: 'definitionKeyword', settings: 'propertyName', laws: 'typeName', outcomes: 'atom', 'after a verb': 'modifier', others: 'modifier',
+  verbs: 'keyword', lines: 'definitionKeyword', claims: 'definitionKeyword', settings: 'propertyName', laws: 'typeName', outcomes: 'atom', profiles: 'atom', 'after a verb': 'modifier', others: 'modifier',
 };
 
 /**

@@ -167,20 +167,24 @@ func (t *explainer) capital(s string) string {
 	if n < 0 {
 		n = len(s)
 	}
-	if n == 0 || s[0] < 'a' || s[0] > 'z' || strings.TrimRight(s[:n], "0123456789") == "s" || t.isName(s[:n]) {
+	if n == 0 || s[0] < 'a' || s[0] > 'z' || strings.TrimRight(s[:n], "0123456789") == "s" || t.startsWithName(s) {
 		return s
 	}
 	return strings.ToUpper(s[:1]) + s[1:]
 }
 
-// isName tells whether a word is the name of a client, a lock or a resource.
-func (t *explainer) isName(word string) bool {
+// startsWithName reports whether a sentence starts with the name of a client, a lock or a resource.
+func (t *explainer) startsWithName(s string) bool {
+	starts := func(name string) bool {
+		rest, ok := strings.CutPrefix(s, name)
+		return ok && (rest == "" || strings.IndexByte(" ',.:;", rest[0]) >= 0)
+	}
 	p := t.Record.Program
 	if p.Whole != nil {
 		p = p.Whole
 	}
-	return slices.Contains(p.Clients, word) || slices.ContainsFunc(p.Locks, func(l engine.Lock) bool { return l.Name == word }) ||
-		slices.ContainsFunc(p.Resources, func(r engine.Guarded) bool { return r.Name == word })
+	return slices.ContainsFunc(p.Clients, starts) || slices.ContainsFunc(p.Locks, func(l engine.Lock) bool { return starts(l.Name) }) ||
+		slices.ContainsFunc(p.Resources, func(r engine.Guarded) bool { return starts(r.Name) })
 }
 
 // link words one event of a chain as a sentence.
