@@ -14,7 +14,7 @@ func (p *place) nearMissHint() string {
 		return "write `expect at T " + p.token(-2).Value + " " + p.before.Value + "`"
 	case p.t.Value == "value" && p.before.Value == "not" && p.has("if"):
 		return "write `unless value` in place of `if not value`"
-	case p.first() == "every" && p.want == "`from`" && isVerb(p.t.Value):
+	case p.first() == "every" && p.want == wantToken("from") && isVerb(p.t.Value):
 		return "in a block, " + blockEveryHint + "; elsewhere, `every K from T to T CLIENT VERB …`"
 	}
 	return ""

@@ -16,8 +16,8 @@ func (c *checker) text(it *item) string {
 
 // needHint says what completes a step; more tells that something follows its verb, which stays.
 func needHint(rule *verbRule, more bool) string {
-	if more {
-		return strings.Replace(rule.needHint, "write `"+string(rule.verb)+" ttl", "add `ttl", 1)
+	if more && rule.addHint != "" {
+		return rule.addHint
 	}
 	return rule.needHint
 }

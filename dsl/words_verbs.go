@@ -24,6 +24,7 @@ type verbRule struct {
 	suffixes []string // by the name that item.kind gives them
 	needs    []string // one of these
 	needHint string
+	addHint  string // replaces needHint, if set, for a step that has other suffixes
 	page     topic
 }
 
@@ -79,14 +80,14 @@ func numberSuffixTopics() []topic {
 var verbRules = [...]verbRule{
 	{verb: Acquire, by: byClient, of: ofLocks, outcomes: []string{"granted", "denied"},
 		suffixes: []string{"ttl", "shared", "on", "quorum", "steal", "give up", "timeout", "retry", "tries", "wait", "watchdog", "as", "afresh", partArrives, partReply},
-		needs:    []string{"ttl"}, needHint: "write `acquire ttl 10`; `ttl none` never ends",
+		needs:    []string{"ttl"}, needHint: "write `acquire ttl 10`; `ttl none` never ends", addHint: "add `ttl 10`; `ttl none` never ends",
 		page: topic{what: "ask the servers for a lease",
 			text:    "A quorum of votes is the grant, and the highest vote is its token. Without `retry` it asks once.",
 			example: "at 0 A acquire ttl 10\nat 5 B acquire ttl 10 retry every 1 {\n  +1  read\n}\n\nexpect at 0  A granted\nexpect at 10 B granted\n",
 			see:     "ttl retry watchdog granted denied"}},
 	{verb: Renew, by: byClient, of: ofLock, outcomes: []string{"renewed", "lost", "unheard"},
 		suffixes: []string{"ttl", "as", "recreate", "give up", "timeout", partArrives, partReply},
-		needs:    []string{"ttl"}, needHint: "write `renew ttl 10`",
+		needs:    []string{"ttl"}, needHint: "write `renew ttl 10`", addHint: "add `ttl 10`",
 		page: topic{what: "move the end of one's own leases",
 			text:    "A quorum of living leases makes it good. A lease that is over cannot be renewed; `recreate` takes missing ones again, with a new token.",
 			example: "at 0 A acquire ttl 10\nat 8 A renew ttl 10\n\nexpect at 17 A holds\nexpect at 18 nobody holds\n",
@@ -156,7 +157,7 @@ var verbRules = [...]verbRule{
 			see:     "renew pause lost"}},
 	{verb: Connect, by: byClient, outcomes: []string{"connected", "denied", "unheard"},
 		suffixes: []string{"ttl", "keepalive", "as", partArrives, partReply},
-		needs:    []string{"ttl"}, needHint: "write `connect ttl 10`; `ttl none` never ends",
+		needs:    []string{"ttl"}, needHint: "write `connect ttl 10`; `ttl none` never ends", addHint: "add `ttl 10`; `ttl none` never ends",
 		page: topic{what: "open a session",
 			text:    "A lock that is acquired without a ttl belongs to its client's newest session, and ends with it. At each server the session ends N ticks after its last keepalive landed there. `keepalive every K` sends them. Without `as` its id is the client's name. A connect under the id of a living session finds that one, with its locks.",
 			example: "servers 1\n\nat 0 A connect as \"s-1\" ttl 10 keepalive every 3\nat 0 A acquire\nat 7 A crash\n\nexpect at 15 A holds\nexpect at 16 nobody holds\n",
