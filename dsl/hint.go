@@ -45,7 +45,7 @@ func (p *place) strayHint() suggestion {
 	if s := p.blockHint(); s.hint != "" {
 		return s
 	}
-	for _, rule := range [...]func() string{p.timeHint, p.rangeHint, p.actorHint, p.letHint, p.listHint, p.foreignSuffixHint, p.suffixHint, p.claimHint, p.signHint} {
+	for _, rule := range [...]func() string{p.nearMissHint, p.timeHint, p.rangeHint, p.actorHint, p.letHint, p.listHint, p.foreignSuffixHint, p.suffixHint, p.claimHint, p.signHint} {
 		if hint := rule(); hint != "" {
 			return suggestion{hint: hint}
 		}
@@ -238,7 +238,7 @@ func (p *place) foreignSuffixHint() string {
 func (p *place) suffixHint() string {
 	switch {
 	case p.want == wantToken("every") && p.before.Value == "retry" && p.token(1).Value == "times":
-		return "retries end at a tick: `retry every K until T`"
+		return "write `retry every K tries " + p.t.Value + "`"
 	case p.want == wantToken("every") && p.before.Value == "retry" && p.t.Type == tokInt:
 		return "write `retry every " + p.t.Value + "`"
 	case p.want == wantToken("every") && p.before.Value == "retry":
@@ -314,7 +314,7 @@ func (p *place) claimHint() string {
 	case p.t.Value == "=" || p.t.Value == "==":
 		return "leave the " + p.t.Value + " out: a claim names the value itself"
 	case p.t.Type == tokOp && strings.Contains(comparisons, " "+p.t.Value+" "):
-		return "a claim names the exact number; only `iff` and `where` compare"
+		return "a claim's number stands alone, or after `<`, `<=`, `>` or `>=`"
 	}
 	return ""
 }

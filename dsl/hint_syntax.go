@@ -220,6 +220,9 @@ func (l *line) unknownWord(named map[string]bool) bool {
 		d = l.Step.Doing
 	case l.Expect != nil:
 		cl := l.Expect.Claim
+		if s := cl.Subject; s != nil && (s.Lost != "" || slices.Contains(OutcomeWords(), s.N.name())) {
+			return false
+		}
 		return cl.No != nil && !isLaw(cl.No.Text) || cl.Subject != nil && cl.Subject.Never == nil && cl.Subject.Blocked == nil && cl.Subject.Token == nil && !isLaw(cl.Subject.Name.Text) && !isMeasure(cl.Subject.Name.Text)
 	}
 	return d != nil && d.Verb != nil && (!isVerb(d.Verb.Text) || slices.ContainsFunc(d.Items, func(it *item) bool { return it.Unknown != "" && !named[it.Unknown] }))

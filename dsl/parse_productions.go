@@ -59,6 +59,10 @@ func parseLine(lex *lexer.PeekingLexer) (*line, error) {
 	var err error
 	switch first := lex.Peek(); first.Value {
 	case "maybe", "at", "every":
+		if first.Value == "every" && repeatsAfterOutcome(*lex) {
+			l.After, err = grammar.after.parse(lex)
+			break
+		}
 		l.Step, err = grammar.step.parse(lex)
 	case "+":
 		l.After, err = grammar.after.parse(lex)
