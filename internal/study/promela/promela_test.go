@@ -51,6 +51,9 @@ func TestWhatTheModelHasNotIsNamed(t *testing.T) {
 		{"validity on", 0, "validity"},
 		{"lock-delay 3", 0, "lock-delay"},
 		{"reentrant on", 0, "reentrant"},
+		{"renew-deadline ttl", 0, "renew-deadline ttl"},
+		{"ttl-factor 2", 0, "ttl-factor 2"},
+		{"handback everywhere", 0, "handback everywhere"},
 		{"servers any 1..3", 0, "a setting that differs"},
 	} {
 		ps := programs(t, "at any 0..3 A acquire ttl 5\n"+tc.text+"\nexplore \"it\" {\n  ties any\n}\n")
