@@ -10,6 +10,9 @@ import (
 // Every setting has a place in a program, and is read there as it was set.
 func TestSettingsLand(t *testing.T) {
 	for i, name := range dsl.SettingNames() {
+		if int32(i) == setProfile {
+			continue // a program has the settings of its profile, not its name
+		}
 		rule := dsl.RuleOfSetting(name)
 		for _, word := range rule.Words {
 			want := Value{Name: name, Word: word}
