@@ -197,6 +197,8 @@ func (t *Teller) lastHeldBack() string {
 	s := "At " + t.Tick(e.At.Tick) + " " + t.Client(e.Client) + " " + t.notSent(e) + ", because "
 	why, b := t.Invalid(e)
 	switch {
+	case e.Reason == engine.ReasonValue:
+		s += t.copyWas(e, "was") + "."
 	case e.Reason != engine.ReasonUnchecked && why == facts.NoEnd:
 		s += "a check had not told it how long its lease lasts."
 	case e.Reason != engine.ReasonUnchecked && why == facts.OverByClock:

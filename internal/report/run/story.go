@@ -111,7 +111,7 @@ func (t *Teller) fold(e *engine.Event, h *Happening) (foldKey, bool) {
 
 // Regular tells whether an event is one of many that an every line asks for, and that change nothing where they come out alike.
 func (t *Teller) Regular(e *engine.Event) bool {
-	if e.Background || t.Step(e.Step).Repeat != engine.Every {
+	if e.Background || !t.Step(e.Step).Repeats() {
 		return false
 	}
 	switch e.Verb {

@@ -148,6 +148,8 @@ func (t *Teller) rejection(index int32, w *engine.WriteOp, s *engine.Step) strin
 func (t *Teller) heldBack(e *engine.Event) string {
 	who := t.Client(e.Client)
 	switch e.Reason {
+	case engine.ReasonValue:
+		return "not sent: " + t.copyWas(e, "is")
 	case engine.ReasonUnchecked:
 		if !t.Checked(e) {
 			return "not sent: " + who + " has heard no answer to a check"
@@ -164,6 +166,15 @@ func (t *Teller) heldBack(e *engine.Event) string {
 		}
 	}
 	return "not sent"
+}
+
+// copyWas says why `if value` or `unless value` skipped a step; verb is "is" or "was".
+func (t *Teller) copyWas(e *engine.Event, verb string) string {
+	test := t.Step(e.Step).IfValue
+	if !test.Unless {
+		verb += " not"
+	}
+	return "its copy " + verb + " " + words.Value(t.Record.Program.Texts[test.Text])
 }
 
 // withoutLease says of a client why it has no lease by its own reckoning; b is the belief that ended.

@@ -122,7 +122,7 @@ func (t *Trace) RenewedForEver(l *engine.Lease) bool {
 }
 
 func renewsRegularly(s *engine.Step) bool {
-	return s.Repeat == engine.Every && (s.Verb == engine.Renew || s.Verb == engine.Keepalive)
+	return s.Repeats() && (s.Verb == engine.Renew || s.Verb == engine.Keepalive)
 }
 
 func (t *Trace) hasStep(client int32, match func(*engine.Step) bool) bool {
