@@ -777,11 +777,11 @@ func TestParseAxis(t *testing.T) {
 	tests := []struct {
 		text, want string
 	}{
-		{"lease=1..25", "{lease [{ 1 25}] 1}"},
-		{"stall=2..29:3", "{stall [{ 2 29}] 3}"},
-		{" servers = 1, 3 ,5", "{servers [{ 1 1} { 3 3} { 5 5}] 1}"},
-		{"fencing=off,on", "{fencing [{off 0 0} {on 0 0}] 1}"},
-		{"x=-3..-1", "{x [{ -3 -1}] 1}"},
+		{"lease=1..25", "{lease [{ 1 25 0}] 1 false}"},
+		{"stall=2..29:3", "{stall [{ 2 29 0}] 3 false}"},
+		{" servers = 1, 3 ,5", "{servers [{ 1 1 0} { 3 3 0} { 5 5 0}] 1 false}"},
+		{"fencing=off,on", "{fencing [{off 0 0 0} {on 0 0 0}] 1 false}"},
+		{"x=-3..-1", "{x [{ -3 -1 0}] 1 false}"},
 		{"lease", "error"},
 		{"=1", "error"},
 		{"lease=", "error"},

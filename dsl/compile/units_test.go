@@ -26,8 +26,8 @@ func compileText(text string) (*compile.Unit, dsl.Diagnostics) {
 
 func TestSecondsEqualPlainMilliseconds(t *testing.T) {
 	times := regexp.MustCompile(`\b\d[\d.hms]*[hms]\b`)
-	seeds, ran := effort.Of(300), 0
-	for seed := range uint64(seeds) {
+	enough, ran := 100+effort.Of(300), 0
+	for seed := uint64(0); ran < enough && seed < uint64(5*enough); seed++ { // many random programs are not valid files
 		p := randprog.New(seed, randprog.Mixed(seed))
 		p.Millis = true
 		var results [2]string
@@ -52,8 +52,8 @@ func TestSecondsEqualPlainMilliseconds(t *testing.T) {
 			t.Fatalf("seed %d:\n%s\n%s\n%s", seed, results[0], results[1], randtext.Write(p, false))
 		}
 	}
-	if ran < seeds {
-		t.Errorf("only %d of %d schedules ran", ran, 2*seeds)
+	if ran < enough {
+		t.Errorf("only %d of %d schedules ran", ran, enough)
 	}
 }
 
