@@ -335,7 +335,7 @@ func (p *place) signHint() string {
 	case p.want == wantText && p.t.Type == tokIdent:
 		return "put it in quotes: \"" + p.t.Value + "\""
 	case isUnit(p.t.Value) && p.before.Type == tokInt:
-		return "time is counted in ticks, without a unit"
+		return "a time is a bare number of ticks, or a duration such as `10s`"
 	}
 	return ""
 }
