@@ -80,7 +80,7 @@ func TestRowsFold(t *testing.T) {
 		"0..19 A 0; 20..29 A 1; 30..39 B 1": rows(ab, func(i int) int64 { return int64(i / 20) }),
 		"0..29 A 0..29; 30..39 B 30..39":    rows(ab, func(i int) int64 { return int64(i) }),
 	} {
-		if s := show(foldRows(got, values, 2)); s != want {
+		if s := show(foldRows(got, &study.Sweep{Axes: []study.Axis{{Values: values}}}, 2)); s != want {
 			t.Errorf("%q, want %q", s, want)
 		}
 	}

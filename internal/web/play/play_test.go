@@ -4,11 +4,11 @@ import (
 	"encoding/json"
 	"io/fs"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
 	"dlock/dsl"
+	"dlock/internal/source/duration"
 	"dlock/internal/study"
 	"dlock/internal/testutil/effort"
 	"dlock/scenarios"
@@ -37,7 +37,8 @@ func TestExamples(t *testing.T) {
 		lines := strings.Split(string(text), "\n")
 		for _, n := range a.Numbers {
 			line := []rune(lines[n.Line-1])
-			if got := string(line[n.Column-1 : n.Column-1+n.Length]); got != strconv.FormatInt(n.Value, 10) {
+			got := string(line[n.Column-1 : n.Column-1+n.Length])
+			if value, unit, err := duration.Parse(got); err != nil || value != n.Value || value != 0 && (unit > 0) != (n.Unit == "ms") {
 				t.Errorf("%s:%d:%d: %s is %d, and %q stands there", path, n.Line, n.Column, n.Name, n.Value, got)
 			}
 		}
