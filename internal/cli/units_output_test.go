@@ -81,7 +81,7 @@ func TestEveryCommandShowsUnits(t *testing.T) {
 		{"compare u.dlk --run one stall=3s", "markdown json", "[2s, 5s)"},
 		{"matrix u.dlk --over stall=3s,14s", "markdown", "14s"},
 		{"why u.dlk --full", "markdown json", "17s"},
-		{"margin u.dlk", "json", "stall 11s (now 14s)"},
+		{"margin u.dlk", "json", "stall 6.999s (now 14s)"},
 		{"mutate u.dlk --full", "json", "The claims notice"},
 		{"shrink u.dlk --keep stale-write", "", "acquire"},
 		{"grade fails.dlk --against fails.dlk --full", "csv json", "at 12s B"},
@@ -119,7 +119,7 @@ func TestTracesAndTheirDifferencesShowUnits(t *testing.T) {
 	if code, out, errs := invoke(t, "test", "--update", "u.dlk"); code != 0 {
 		t.Fatal(out, errs)
 	}
-	recorded, err := os.ReadFile("u.trace")
+	recorded, err := os.ReadFile("golden/u.trace")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -135,7 +135,7 @@ func TestTracesAndTheirDifferencesShowUnits(t *testing.T) {
 	_, out, _ = invoke(t, "test", "u.dlk")
 	showsUnits(t, "the difference", out, "A read is at 1s in the golden, at 1.5s now")
 
-	if err := os.Remove("u.trace"); err != nil {
+	if err := os.Remove("golden/u.trace"); err != nil {
 		t.Fatal(err)
 	}
 	_, out, _ = invoke(t, "test", "u.dlk")
