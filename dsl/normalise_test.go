@@ -81,6 +81,7 @@ resource "a b" guarded by LOCK
 at lease-1 NAME acquire LOCK ttl lease-1 {
   +lease-1 write me to LOCK
   +1 renew ttl 3 LOCK
+  every 1 from +1 to +2 read LOCK
 }
 every 1 from 0 to lease-1 pod-8..pod-9, NAME read "a b"
 at min(1, 2) cut NAME from s1..s2

@@ -137,6 +137,9 @@ func (l tokenLine) actors() (who []int, verb int) {
 	for i = l.formulaEnd(i + 1); l.is(i, "from", "to") && (l.nameEnd(i) == i+1 || !l.isVerb(l.nameEnd(i))); {
 		i = l.formulaEnd(i + 1)
 	}
+	if l.is(0, "every") && l.isVerb(i) && l.nameEnd(i) == i+1 && !isVerb(l.name(i+1)) && !l.is(i+1, ",", "use") {
+		return nil, i // a line of an outcome block has no actor
+	}
 	if l.is(i, "cut", "heal") && l.nameEnd(i) == i+1 && (!l.isVerb(i+1) || l.nameEnd(i+1) > i+2) {
 		return []int{i + 1}, i
 	}
