@@ -25,8 +25,10 @@ func (a *app) whyCommand() *cobra.Command {
 		Use:   "why FILE",
 		Short: "Show what led to each broken law, and which single change helps",
 		Long: `The events that led to the broken laws stand in one list, with their ticks and source lines. Then the schedule runs again, each
-time with one setting or one step changed, and the table shows which laws that undoes. --full also lists the changes that do not
-help, and marks which event leads to which law. If a law is broken several times, the list is about the first time, or about the
+time with one repair. Each repair that helps is tested in nearby schedules: it holds in all, or comes with a counterexample, which
+--format json has as a complete file. A long wait, a holder's rejected write and a false claim are explained too.
+--full lists the changes that do not help, and marks which event leads to which law.
+If a law is broken several times, the list is about the first time, or about the
 tick that --at names. The exit code is 3 if a limit or an interrupt left changes untried.`,
 		Example: `  dlock why scenarios/pause.dlk
   dlock why scenarios/pause.dlk --run unfenced --law stale-write`,
@@ -109,7 +111,9 @@ func (a *app) explain(ctx context.Context, file *study.File, laws []audit.Law, a
 		e := whypage.Explained{Run: it.Run, Only: laws, At: at}
 		search.Observe = e.Observe
 		var err error
-		e.Result, err = search.Explain(ctx, it.Run)
+		if e.Result, err = search.Explain(ctx, it.Run); err == nil {
+			search.Stress(ctx, it.Run, &e.Result)
+		}
 		bar.stop()
 		switch {
 		case err != nil && len(runs) == 0:

@@ -2,10 +2,34 @@ package study
 
 import (
 	"dlock/audit"
+	"dlock/dsl"
+	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/sim/horizon"
 	"dlock/internal/sim/rerun"
 )
+
+// falseClaim is what it takes to judge a claim of a run again.
+type falseClaim struct {
+	index     int
+	statement statement
+	values    compile.ClaimValues
+}
+
+// FalseClaims returns the indices of the claims that are false in r and also in a rerun of it. It leaves out claims about laws, and
+// those that the command line has made unchecked.
+func (r *Run) FalseClaims(again *Run) []int {
+	var out []int
+	j := judge{rec: again.Record, rep: again.Audit}
+	for i := range r.falseClaims {
+		c := &r.falseClaims[i]
+		kind := c.statement.expect.Kind
+		if kind != dsl.ClaimLaw && kind != dsl.ClaimClean && !r.Claims[c.index].Unchecked && !j.holds(&c.statement, c.values) {
+			out = append(out, c.index)
+		}
+	}
+	return out
+}
 
 // Rerun runs p, a changed copy of r's program, and returns the cost too. A default horizon grows as it would if the file had the change.
 // The run is nil if it does not end within the engine's limits.

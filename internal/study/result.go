@@ -75,6 +75,8 @@ type Run struct {
 	Audit     *audit.Report
 	Claims    []Claim
 	Questions []Question
+
+	falseClaims []falseClaim
 }
 
 // Question is an ask of the file, with the tick that it has in one run.

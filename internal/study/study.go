@@ -311,6 +311,7 @@ func run(p *compile.Plan, room bool) (*Run, error) {
 		if !out.Inconclusive {
 			if out.OK = j.holds(&c, v); !out.OK {
 				out.Got = j.got(&c, v)
+				r.falseClaims = append(r.falseClaims, falseClaim{i, c, v})
 			} else if !p.Chosen { // a claim about a sweep is vacuous only if it is so in every cell
 				out.Vacuous = j.vacuous(&c, v).String()
 			}

@@ -13,6 +13,7 @@ const (
 	NoQuorum ChangeKind = "quorum of its own"
 	NoSteal  ChangeKind = "steal"
 	NoGiveUp ChangeKind = "give up"
+	NoShared ChangeKind = "exclusive, not shared"
 	Looks    ChangeKind = "wait every"
 	Ends     ChangeKind = "ttl"
 )
@@ -29,6 +30,7 @@ var spareWords = []struct {
 }{
 	{NoQuorum, 0, func(s *engine.Step) bool { return s.Quorum != 0 }, func(s *engine.Step, _ engine.Tick) { s.Quorum = 0 }},
 	{NoSteal, 0, func(s *engine.Step) bool { return s.Steal }, func(s *engine.Step, _ engine.Tick) { s.Steal = false }},
+	{NoShared, 0, func(s *engine.Step) bool { return s.Shared }, func(s *engine.Step, _ engine.Tick) { s.Shared = false }},
 	{NoGiveUp, 0, func(s *engine.Step) bool { return s.GiveUp > 0 }, func(s *engine.Step, _ engine.Tick) { s.GiveUp = 0 }},
 	{Ends, triedTTL, func(s *engine.Step) bool { return s.TTL == engine.Forever && !s.InSession },
 		func(s *engine.Step, n engine.Tick) { s.TTL = min(s.TTL, n) }},

@@ -289,8 +289,23 @@ func (t *tracer) releases(l *engine.Lease) {
 			continue
 		}
 		t.event(int32(i))
+		if e.Client != l.Client {
+			t.deniedBefore(e.Client, ask.Sent)
+		}
 		if e.Client != l.Client && l.Ended == engine.ByRelease {
 			t.grantBefore(e.Client, ask.Sent)
+		}
+	}
+}
+
+// deniedBefore adds a client's last acquire before a moment, if it was denied.
+func (t *tracer) deniedBefore(client int32, m engine.Moment) {
+	for i := len(t.rec.Events) - 1; i >= 0; i-- {
+		if e := &t.rec.Events[i]; e.Client == client && e.Verb == engine.Acquire && e.At.Before(m) {
+			if e.Outcome == engine.Denied {
+				t.event(int32(i))
+			}
+			return
 		}
 	}
 }

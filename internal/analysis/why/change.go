@@ -27,22 +27,36 @@ type Change struct {
 	Lock     int32           // settings: the lock of several whose own setting it is; None for that of all
 	Settings engine.Settings // as the rerun has them, for that lock
 	Fenced   bool            // fence-at: fencing was turned on with it
-	Line     int32           // guards and conditions: the write's line
+	Line     int32           // guards and conditions: the write's line; 0 for every write
 	Guard    engine.Guard
 	Before   engine.Tick // guard before: the tick at which the promise to its client ended
-	Ticks    engine.Tick // Ends, Looks: the ttl or the period
+	Ticks    engine.Tick // the ttl, period or delay that it sets
 	Sampled  bool        // lock-delay: not every shorter one was tried
-	step     int32
+	Verb     engine.Verb // Drop: of the line
+	Gated    bool        // work at fixed ticks is made to depend on its grant as well
+
+	step, other int32          // the step on Line, and the one that the change relates it to
+	ttl         engine.Tick    // of the leases that are changed
+	outcome     engine.Outcome // AddRelease: of the acquire
 }
 
 // Setting gives the setting that the change is about, as the rerun has it; false if it is about none.
 func (c *Change) Setting() (study.Value, bool) {
+	if dsl.RuleOfSetting(string(c.Kind)) == nil {
+		return study.Value{}, false
+	}
 	for _, v := range compile.SettingsOf(&c.Settings) {
 		if v.Name == string(c.Kind) {
 			return v, true
 		}
 	}
 	return study.Value{}, false
+}
+
+// rare reports whether the change sets something that few systems have.
+func (c *Change) rare() bool {
+	v, ok := c.Setting()
+	return ok && (dsl.RuleOfSetting(v.Name).Rare && v.Name != "queue-grace" || v.Word == "counted" || v.Word == "everywhere")
 }
 
 // same tells whether two changes set a setting to the same value, wherever they set it.
@@ -78,8 +92,10 @@ func (c *Change) apply(p *engine.Program) *engine.Program {
 		return &q
 	}
 	q.Steps = slices.Clone(p.Steps)
-	if c.Guard != 0 {
-		q.Steps[c.step].Guards |= c.Guard
+	for i := range q.Steps {
+		if s := &q.Steps[i]; c.Guard != 0 && (int32(i) == c.step || c.Line == 0 && guardable(s, c.Guard)) {
+			s.Guards |= c.Guard
+		}
 	}
 	if c.Guard == engine.GuardBefore {
 		q.Steps[c.step].Before, q.Steps[c.step].BeforePlus = c.Before, false
@@ -119,6 +135,9 @@ func changes(run *study.Run, f *audit.Finding, chain []Link) []Change {
 		always(KeepFence)
 	}
 	out = clockLines(run.Record, chain, acquires(run.Record, chain, out))
+	if f.Law.Kind() != audit.Safety {
+		return out
+	}
 	at := placeOf(run, f)
 	return append(out, guards(at.run, at.finding, p)...)
 }
@@ -139,19 +158,22 @@ func settings(p *engine.Program, lock int32, out []Change) []Change {
 			legal = legal && (b.Waiting == engine.ByPoll || b.OrdersQueue() && b.JudgesQueue())
 			c.Fenced = c.Fenced || a.Fencing != b.Fencing && k != "fencing"
 		}
-		if differs && legal {
+		if differs && legal && (lock == engine.None || !c.rare()) {
 			out = append(out, c)
 		}
 	}
 	for _, v := range compile.SettingsOf(&now) {
 		rule := dsl.RuleOfSetting(v.Name)
 		judged := v.Name == "judge" && len(p.Sessions) > 0 // the servers alone know when a session is over
-		if v.Name == "initial" || v.Name == "horizon" || v.Name == "waiting" || rule.UpTo > 0 || judged {
+		if v.Name == "profile" || v.Name == "initial" || v.Name == "horizon" || v.Name == "waiting" || rule.UpTo > 0 || judged {
 			continue
 		}
 		for i, w := range rule.Words {
-			if v.Word == "" && i > 0 || w == "number" && i > 0 {
+			if v.Word == "" && i > 0 && !rule.Rare || w == "number" && i > 0 {
 				continue // of the numbers only the default is tried, and from a number only the way back to it
+			}
+			if w == "dropped" {
+				continue // losing state is a fault
 			}
 			if w == "observed" {
 				continue // no remedy, but a lock of another kind: nobody gets it at first sight
@@ -237,6 +259,9 @@ func guards(run *study.Run, f *audit.Finding, p *engine.Program) []Change {
 			}
 			c.Before = end
 		}
+		if (g == engine.GuardVersion || g == engine.GuardOnce) && slices.ContainsFunc(p.Steps, func(o engine.Step) bool { return o.Line != s.Line && guardable(&o, g) }) {
+			out = append(out, Change{Kind: c.Kind, Guard: g, Lock: engine.None, Settings: p.Settings, step: engine.None})
+		}
 		if s.Guards&g == 0 {
 			add(c)
 		}
@@ -245,6 +270,11 @@ func guards(run *study.Run, f *audit.Finding, p *engine.Program) []Change {
 		add(Change{Kind: IfValid})
 	}
 	return out
+}
+
+// guardable reports whether a step lacks a guard that it could have.
+func guardable(s *engine.Step, g engine.Guard) bool {
+	return s.Verb.Writes() && s.Guards&g == 0 && dsl.Verb(s.Verb.String()).Guards(g.String())
 }
 
 // deadline gives the tick that a client can put on a write as its deadline: the end of what it was promised, by its ttl, its renewals

@@ -18,7 +18,7 @@ const (
 // lengthenDelay adds to an answer the smallest lock-delay found with which its law is kept, for one lock or for all. If none is found, it
 // adds the longest one tried.
 func (t *trials) lengthenDelay(ctx context.Context, answer int, lock int32) {
-	rec, law := t.run.Record, t.out.Answers[answer].Law
+	rec, law := t.run.Record, t.out.Answers[answer].Finding.Law
 	p := rec.Program
 	base := Change{Kind: "lock-delay", Lock: lock, Settings: *p.SettingsOf(max(lock, 0))}
 	if lock == engine.None && len(p.Locks) > 1 {
@@ -29,7 +29,7 @@ func (t *trials) lengthenDelay(ctx context.Context, answer int, lock int32) {
 	}
 	now := base.Settings.LockDelay
 	dense, limit := now+1, engine.Tick(shortDelay)
-	if len(rec.Events) <= mostEvents {
+	if len(rec.Events) <= mostEvents && !p.Millis {
 		dense = max(dense, shortDelay)
 	}
 	if extent := min(numbers.Extent(rec), lastBreach(t.run.Audit, law)); extent > shortDelay {
@@ -40,7 +40,7 @@ func (t *trials) lengthenDelay(ctx context.Context, answer int, lock int32) {
 		c.Settings.LockDelay, c.Sampled = delay, delay > dense
 		return c
 	}
-	delay := firstThatHelps(now, dense, limit, func(delay engine.Tick) (bool, bool) { return t.helps(ctx, law, with(delay)) })
+	delay := firstThatHelps(now, dense, limit, func(delay engine.Tick) (bool, bool) { return t.helps(ctx, Harm(law), with(delay)) })
 	if delay > now {
 		t.add(ctx, answer, with(delay))
 	}

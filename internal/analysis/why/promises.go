@@ -155,12 +155,33 @@ func (t *tracer) waiting(trial int32) {
 			}
 		}
 	}
+	if len(seen) == 0 {
+		t.blocker(&t.rec.Trials[trial])
+	}
 	for i := range t.rec.Faults {
 		f := &t.rec.Faults[i]
 		open := f.End.Tick == engine.Forever && (f.Kind == engine.FaultServerCrash || f.Kind == engine.FaultCut && f.Client == t.rec.Attempts[last].Client)
 		if open || f.Kind == engine.FaultClockStop {
 			t.fault(int32(i))
 		}
+	}
+}
+
+// blocker adds the last lease that stood in the way of a trial whose last attempt names none, as in a queue or after a grant.
+func (t *tracer) blocker(w *engine.Trial) {
+	for i := len(t.rec.Leases) - 1; i >= 0; i-- {
+		l := &t.rec.Leases[i]
+		if l.Line == w.Line || l.Attempt == engine.None || l.Ended == engine.ByHandback || !l.Start.Before(w.Ended) {
+			continue
+		}
+		if l.End.Tick.Plus(t.rec.Program.Settings.LockDelay) >= w.First {
+			t.attempt(l.Attempt)
+			t.kept(l, w.Ended)
+			if l.End.Before(w.Ended) && !t.leaseCause(int32(i)) {
+				t.links = append(t.links, Link{Kind: LinkLease, At: l.End, Index: int32(i)})
+			}
+		}
+		return
 	}
 }
 

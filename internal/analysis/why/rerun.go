@@ -2,6 +2,7 @@ package why
 
 import (
 	"context"
+	"slices"
 
 	"dlock/audit"
 	"dlock/engine"
@@ -15,16 +16,26 @@ type trials struct {
 	run    *study.Run
 	out    *Result
 	reruns map[Change][]Rerun // by answer; nil if the rerun reached a limit
-	counts map[Change]*[audit.NumLaws]int64
+	counts map[Change]*measured
 }
 
-// play runs the schedule with a change. It returns nil if that run reaches a limit of the engine, or if the search has to stop.
-func (t *trials) play(ctx context.Context, c Change) *study.Run {
-	if counts, known := t.counts[c]; known && counts == nil {
-		return nil
-	}
-	if t.work > MaxWork || ctx.Err() != nil {
-		t.out.Short = true
+// measured is what is kept of a rerun whose events are not compared.
+type measured struct {
+	counts  Counts
+	lockout bool
+}
+
+func (t *trials) count(run *study.Run) Counts { return count(t.run, t.out.Answers, run) }
+
+// stopped reports, and notes in the result, that the work limit is reached or the search is interrupted.
+func (t *trials) stopped(ctx context.Context) bool {
+	t.out.Short = t.out.Short || t.work > MaxWork || ctx.Err() != nil
+	return t.out.Short
+}
+
+// execute runs a program. It returns nil if that run reaches a limit of the engine, or if the search has to stop.
+func (t *trials) execute(ctx context.Context, p *engine.Program) *study.Run {
+	if t.stopped(ctx) {
 		return nil
 	}
 	if t.Progress != nil {
@@ -32,7 +43,7 @@ func (t *trials) play(ctx context.Context, c Change) *study.Run {
 	}
 	var cost int64
 	again, err := rerun.Await(ctx, func() (again *study.Run) {
-		again, cost = t.run.Rerun(c.apply(t.run.Record.Program))
+		again, cost = t.run.Rerun(p)
 		return again
 	})
 	if err != nil {
@@ -40,22 +51,59 @@ func (t *trials) play(ctx context.Context, c Change) *study.Run {
 		return nil
 	}
 	t.work += cost
-	if again == nil {
-		t.counts[c] = nil
-		t.out.Undecided++
-		return nil
-	}
-	counts := again.Audit.Counts // a copy, so that the report can be freed
-	t.counts[c] = &counts
 	return again
 }
 
-// helps reports whether a law is kept with a change, and whether that is known. It is cheaper than add, since it compares no events.
-func (t *trials) helps(ctx context.Context, law audit.Law, c Change) (helps, known bool) {
+// play executes the schedule with a change, and keeps its counts.
+func (t *trials) play(ctx context.Context, c Change) *study.Run {
+	if counts, known := t.counts[c]; known && counts == nil || t.stopped(ctx) {
+		return nil
+	}
+	again := t.execute(ctx, c.program(t.run))
+	switch {
+	case again != nil:
+		t.counts[c] = &measured{t.count(again), locksOut(t.run, again)}
+	case !t.out.Short:
+		t.counts[c] = nil
+		t.out.Undecided++
+	}
+	return again
+}
+
+// locksOut reports whether a change keeps everybody from getting the lock: from the start, or from some tick on.
+func locksOut(before, after *study.Run) bool {
+	hadQuorum := func(r *study.Run) bool {
+		return slices.ContainsFunc(r.Record.Attempts, func(a engine.Attempt) bool { return a.Cast != engine.Never() })
+	}
+	return after.Audit.Grants == 0 && (before.Audit.Grants > 0 || hadQuorum(before) && !hadQuorum(after)) ||
+		after.Audit.Counts[audit.Deadlock] > before.Audit.Counts[audit.Deadlock]
+}
+
+// helps reports whether a harm is gone with a change, and whether that is known. It is cheaper than add, since it compares no events.
+func (t *trials) helps(ctx context.Context, h Harm, c Change) (helps, known bool) {
 	if t.counts[c] == nil && t.play(ctx, c) == nil {
 		return false, false
 	}
-	return t.counts[c][law] == 0, true
+	return t.counts[c].counts[h] == 0, true
+}
+
+// try adds a change to an answer. A rare setting is added only if it helps. A repair that keeps a rival out is useless if the rival works
+// at fixed ticks whatever it is told, so it gets a second try in which that work depends on the grant.
+func (t *trials) try(ctx context.Context, answer int, c Change) {
+	if edits[c.Kind] == nil && !c.rare() {
+		t.add(ctx, answer, c)
+		return
+	}
+	h := t.out.Answers[answer].Harm
+	helps, _ := t.helps(ctx, h, c)
+	if !helps && slices.Contains([]ChangeKind{Watchdog, Keepalive, LongerTTL, OwnID, OwnSession, LateRelease, Drop}, c.Kind) {
+		c.Gated = true
+		helps, _ = t.helps(ctx, h, c)
+		c.Gated = helps
+	}
+	if !helps && !c.rare() || helps && (t.reruns[c] != nil || t.legal(ctx, c.program(t.run))) {
+		t.add(ctx, answer, c)
+	}
 }
 
 // add appends the rerun with a change to an answer, unless its result is not known.
@@ -80,13 +128,13 @@ func (t *trials) compare(c Change, again *study.Run) []Rerun {
 	t.work += int64(len(final))
 	all := make([]Rerun, len(t.out.Answers))
 	for i := range all {
-		f := &t.out.Answers[i].Finding
-		r := Rerun{Change: c, Count: again.Audit.Counts[f.Law], Counts: again.Audit.Counts, Effects: again.Audit.Effects, Final: final,
+		f, h, m := &t.out.Answers[i].Finding, t.out.Answers[i].Harm, t.counts[c]
+		r := Rerun{Change: c, Count: m.counts[h], Counts: m.counts, Lockout: m.lockout, Effects: again.Audit.Effects, Final: final,
 			Shown: shown(t.run, again, &diff, f)}
 		for l := range audit.NumLaws {
 			before, after := t.run.Audit.Counts[l] > 0, again.Audit.Counts[l] > 0
 			switch {
-			case l == f.Law:
+			case h.is(l):
 			case before && !after:
 				r.Gone = append(r.Gone, l)
 			case after && !before:
@@ -98,7 +146,7 @@ func (t *trials) compare(c Change, again *study.Run) []Rerun {
 	return all
 }
 
-// shown picks the difference that says most: what became of the step that completed the finding, or else the first one.
+// shown picks the difference that says most: what became of the step that completed the finding, a new notice, or else the first one.
 func shown(a, b *study.Run, d *study.Difference, f *audit.Finding) study.EventPair {
 	if len(d.Events) == 0 {
 		return study.EventPair{A: engine.None, B: engine.None}
@@ -109,6 +157,14 @@ func shown(a, b *study.Run, d *study.Difference, f *audit.Finding) study.EventPa
 		}
 		x, y := &a.Record.Events[p.A], &b.Record.Events[p.B]
 		if x.Line == f.Line && x.At.Tick == f.T && x.Outcome != y.Outcome {
+			return p
+		}
+	}
+	for _, p := range d.Events {
+		if p.B == engine.None {
+			continue
+		}
+		if y := &b.Record.Events[p.B]; p.A == engine.None && (y.Verb == engine.Notice || y.Outcome == engine.Granted && y.Line == f.Line) {
 			return p
 		}
 	}
@@ -129,7 +185,7 @@ func moved(a, b *engine.Record, p study.EventPair) study.EventPair {
 	x := &a.Events[p.A]
 	for i := range b.Events {
 		y := &b.Events[i]
-		if y.Step == x.Step && y.Client == x.Client && y.Verb == x.Verb && y.Sent == x.Sent && y.At.Tick != x.At.Tick && y.Outcome != engine.Sent {
+		if y.Line == x.Line && y.Client == x.Client && y.Verb == x.Verb && y.Sent == x.Sent && y.At.Tick != x.At.Tick && y.Outcome != engine.Sent {
 			p.B = int32(i)
 			return p
 		}

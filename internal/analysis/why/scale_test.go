@@ -27,7 +27,7 @@ func TestLockDelayInMilliseconds(t *testing.T) {
 func TestTriedTTLInMilliseconds(t *testing.T) {
 	const text = "at 0 A acquire ttl none\nat 2001 A write \"A\"\nat 3000 A crash\nat 4000 B acquire ttl 30000 retry every 100\n"
 	if reruns := answersOf(t, text, audit.Deadlock)[0].Reruns; !slices.ContainsFunc(reruns, func(r why.Rerun) bool {
-		return r.Change.Kind == why.Ends && r.Change.Ticks == 10000 && r.Counts == [audit.NumLaws]int64{}
+		return r.Change.Kind == why.Ends && r.Change.Ticks == 10000 && r.Counts == why.Counts{}
 	}) {
 		t.Errorf("%+v", reruns)
 	}
@@ -58,7 +58,7 @@ func TestInterruptKeepsChainsAndFinishedReruns(t *testing.T) {
 	}
 	for _, a := range result.Answers {
 		if len(a.Chain) == 0 || len(a.Reruns) != 1 {
-			t.Errorf("%v: %d links, %d reruns", a.Law, len(a.Chain), len(a.Reruns))
+			t.Errorf("%v: %d links, %d reruns", a.Harm, len(a.Chain), len(a.Reruns))
 		}
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"dlock/audit"
 	"dlock/engine"
 )
 
@@ -17,14 +16,14 @@ type Whole struct {
 // Cause is a link of the chain.
 type Cause struct {
 	Link
-	Leads  []audit.Law // the laws in whose chains it is
-	Breaks []audit.Law // those that are broken by then
+	Leads  []Harm // the laws in whose chains it is
+	Breaks []Harm // those that are broken by then
 }
 
 // Tried is a change with what it does to the laws that the answers are about.
 type Tried struct {
 	*Rerun
-	Undoes, Leaves []audit.Law // no longer broken; still broken
+	Undoes, Leaves []Harm // no longer broken; still broken
 	// Idle tells that every event comes out as before and every law is broken as often.
 	Idle bool
 	// Spare tells that a milder change of the same kind undoes as much.
@@ -46,9 +45,9 @@ func Together(answers []Answer) Whole {
 				places[l] = k
 				w.Chain = append(w.Chain, Cause{Link: l})
 			}
-			w.Chain[k].Leads = append(w.Chain[k].Leads, a.Law)
+			w.Chain[k].Leads = append(w.Chain[k].Leads, a.Harm)
 			if j == a.Breach() {
-				w.Chain[k].Breaks = append(w.Chain[k].Breaks, a.Law)
+				w.Chain[k].Breaks = append(w.Chain[k].Breaks, a.Harm)
 			}
 		}
 	}
@@ -78,11 +77,11 @@ func inOrder(a, b Link) int {
 func (w *Whole) try(answers []Answer, r *Rerun) {
 	c := Tried{Rerun: r, Idle: r.Same()}
 	for i := range answers {
-		law := answers[i].Law
-		if n := r.Counts[law]; n == 0 {
-			c.Undoes = append(c.Undoes, law)
+		harm := answers[i].Harm
+		if n := r.Counts[harm]; n == 0 && !r.Lockout {
+			c.Undoes = append(c.Undoes, harm)
 		} else {
-			c.Leaves = append(c.Leaves, law)
+			c.Leaves = append(c.Leaves, harm)
 			c.Idle = c.Idle && n == answers[i].Count
 		}
 	}
@@ -98,17 +97,26 @@ func (w *Whole) try(answers []Answer, r *Rerun) {
 	}
 }
 
+func lacks[T comparable](has, of []T) bool {
+	return slices.ContainsFunc(of, func(x T) bool { return !slices.Contains(has, x) })
+}
+
 // milder tells whether a change undoes all that another one of its kind does, with a lower setting, at one lock in place of all, or on
 // one line.
 func (c *Tried) milder(than *Tried) bool {
 	a, b := &c.Change, &than.Change
 	fence := func(k ChangeKind) bool { return k == "fencing" || k == "fence-at" }
-	lacks := func(has, of []audit.Law) bool {
-		return slices.ContainsFunc(of, func(l audit.Law) bool { return !slices.Contains(has, l) })
-	}
 	switch {
 	case c.Rerun == than.Rerun || lacks(c.Undoes, than.Undoes) || lacks(than.New, c.New):
 		return false
+	case c.Robust() != than.Robust(): // a guard on every write stands for the same guard on one
+		return c.Robust() && a.Kind == b.Kind && a.Lock == b.Lock
+	case a.Kind == b.Kind && (a.Gated != b.Gated || a.Kind == LongerTTL):
+		return len(c.Undoes) > len(than.Undoes) || a.ttl == b.ttl && a.Ticks < b.Ticks
+	case a.Kind == b.Kind && a.Kind == "renew-deadline":
+		return a.Settings.Deadline == engine.DeadlineEarly
+	case a.Kind == b.Kind && a.Kind == "reentrant":
+		return a.Settings.Reentrant && b.Settings.Counted
 	case a.Lock != b.Lock && b.Lock != engine.None:
 		return false
 	case a.Lock != b.Lock && a.same(b), a.Kind == b.Kind && a.Line > 0 && b.Line == 0:

@@ -1,5 +1,5 @@
-// Package why finds the causes of a broken law: the chain of events that led to it, and what the same schedule does when one
-// rule of the world differs. It reruns and compares; it words nothing, and it claims nothing that no rerun showed.
+// Package why finds the causes of a harm: the chain of events that led to it, which single changes undo it, and whether they still do
+// in nearby schedules. It reruns and compares; it words nothing, and it claims nothing that no rerun showed.
 package why
 
 import (
@@ -11,9 +11,10 @@ import (
 	"dlock/internal/study"
 )
 
-// Answer is why one law is broken in a run.
+// Answer is why one harm occurs in a run.
 type Answer struct {
-	Law     audit.Law
+	Harm    Harm
+	Stall   engine.Tick   // LongWait: for how long the lock was unused
 	Count   int64         // how often it is broken
 	Finding audit.Finding // the breach that Chain and Reruns are about
 	First   bool          // it is the law's first
@@ -44,10 +45,12 @@ type Link struct {
 // Rerun is the same schedule with one change.
 type Rerun struct {
 	Change  Change
-	Count   int64                // how often the law is broken now
-	Counts  [audit.NumLaws]int64 // how often each law is
-	Effects int64                // that are carried out
-	Final   string               // as engine.Record.FinalText gives it
+	Count   int64 // how often the law is broken now
+	Counts  Counts
+	Lockout bool        // nobody gets the lock any more, which is no cure
+	Nearby  *Robustness // set by Stress; nil if not known
+	Effects int64       // that are carried out
+	Final   string      // as engine.Record.FinalText gives it
 	// Gone and New list the other laws that are no longer broken, and those that are broken only now.
 	Gone, New []audit.Law
 	// Shown is the first event that came out differently, in A the original run and in B the rerun, preferring the event that
@@ -55,8 +58,8 @@ type Rerun struct {
 	Shown study.EventPair
 }
 
-// Helps tells whether the law is kept in the rerun.
-func (r *Rerun) Helps() bool { return r.Count == 0 }
+// Helps tells whether the harm is gone in the rerun, and the lock still works.
+func (r *Rerun) Helps() bool { return r.Count == 0 && !r.Lockout }
 
 // Harms tells whether the rerun breaks a law that the original run keeps.
 func (r *Rerun) Harms() bool { return len(r.New) > 0 }
@@ -97,8 +100,9 @@ type Search struct {
 // Result is the explanation of one run.
 type Result struct {
 	Answers   []Answer
-	Short     bool // the work limit or an interrupt left changes untried; the chains are complete
-	Undecided int  // changes whose run reached a limit of the engine
+	Nearby    []Variation // set by Stress
+	Short     bool        // the work limit or an interrupt left changes untried; the chains are complete
+	Undecided int         // changes whose run reached a limit of the engine
 }
 
 // Explain answers for the laws that a run breaks. A run that stopped at a limit of the engine is not explained, since what it lacks is not
@@ -112,16 +116,20 @@ func (s *Search) Explain(ctx context.Context, run *study.Run) (Result, error) {
 		return Result{}, err
 	}
 	t := trials{Search: s, run: run, out: &Result{Answers: answers},
-		reruns: map[Change][]Rerun{}, counts: map[Change]*[audit.NumLaws]int64{}}
+		reruns: map[Change][]Rerun{}, counts: map[Change]*measured{}}
 	for i := range answers {
 		a := &answers[i]
-		for _, c := range changes(run, &a.Finding, a.Chain) {
+		t.addDeciding(ctx, a)
+		for _, c := range append(changes(run, &a.Finding, a.Chain), repairs(run, a)...) {
 			if !a.enough(&c) {
-				t.add(ctx, i, c)
+				t.try(ctx, i, c)
 			}
 		}
 	}
 	for i := range answers { // last, since each delay takes many reruns
+		if _, ok := answers[i].Harm.Law(); !ok {
+			continue
+		}
 		for _, lock := range append(locksOf(run, &answers[i].Finding), engine.None) {
 			t.lengthenDelay(ctx, i, lock)
 		}
@@ -129,7 +137,8 @@ func (s *Search) Explain(ctx context.Context, run *study.Run) (Result, error) {
 	return *t.out, nil
 }
 
-// chains returns an answer without reruns for each broken law. Of several breaches it takes the first one, or the first at a tick.
+// chains returns an answer without reruns for each broken law and, in a safe run, each symptom.
+// Of several breaches it takes the first one, or the first at a tick.
 func chains(run *study.Run, only []audit.Law, at engine.Tick) []Answer {
 	var out []Answer
 	var first *audit.Finding // of its law
@@ -138,11 +147,14 @@ func chains(run *study.Run, only []audit.Law, at engine.Tick) []Answer {
 		if first == nil || first.Law != f.Law {
 			first = f
 		}
-		if len(out) > 0 && out[len(out)-1].Law == f.Law || !wanted(only, f.Law) || at != Anywhen && f.T != at {
+		if len(out) > 0 && out[len(out)-1].Harm.is(f.Law) || !wanted(only, f.Law) || at != Anywhen && f.T != at {
 			continue
 		}
-		a := Answer{Law: f.Law, Count: run.Audit.Counts[f.Law], Finding: *f, First: f == first, Next: next(run, f), Chain: follow(run, f)}
+		a := Answer{Harm: Harm(f.Law), Count: run.Audit.Counts[f.Law], Finding: *f, First: f == first, Next: next(run, f), Chain: follow(run, f)}
 		out = append(out, a)
+	}
+	if len(only) == 0 && at == Anywhen && run.Audit.Clean() {
+		out = append(out, symptoms(run)...)
 	}
 	return out
 }
@@ -158,11 +170,14 @@ func next(run *study.Run, f *audit.Finding) engine.Tick {
 	return at
 }
 
-// enough tells whether a weaker fence than the change's keeps the law already.
+// enough tells whether a weaker fence or a smaller ttl than the change's keeps the law already.
 func (a *Answer) enough(c *Change) bool {
 	for i := range a.Reruns {
 		r := &a.Reruns[i]
-		if r.Helps() && r.Change.Lock == c.Lock && (c.Kind == "fencing" || c.Fenced) && r.Change.Settings.Fencing != engine.FencingOff &&
+		if r.Helps() && c.Kind == LongerTTL && r.Change.Kind == LongerTTL && r.Change.ttl == c.ttl {
+			return true
+		}
+		if r.Helps() && r.Change.Lock == c.Lock && c.Kind == "fencing" && r.Change.Settings.Fencing != engine.FencingOff &&
 			r.Change.Kind == "fencing" && c.Settings.Fencing >= r.Change.Settings.Fencing {
 			return true
 		}

@@ -319,26 +319,26 @@ func TestTogetherIsTheSumOfTheAnswers(t *testing.T) {
 			var own []why.Link
 			broken := 0
 			for i, c := range w.Chain {
-				if slices.Contains(c.Leads, a.Law) {
+				if slices.Contains(c.Leads, a.Harm) {
 					own = append(own, c.Link)
 				}
-				if slices.Contains(c.Breaks, a.Law) && (len(own) == 0 || c.At.Tick > a.Finding.T && own[0].At.Tick <= a.Finding.T) {
-					t.Errorf("seed %d: link %d at %d breaks %v, which is broken at %d", seed, i, c.At.Tick, a.Law, a.Finding.T)
+				if slices.Contains(c.Breaks, a.Harm) && (len(own) == 0 || c.At.Tick > a.Finding.T && own[0].At.Tick <= a.Finding.T) {
+					t.Errorf("seed %d: link %d at %d breaks %v, which is broken at %d", seed, i, c.At.Tick, a.Harm, a.Finding.T)
 				}
-				if slices.Contains(c.Breaks, a.Law) {
+				if slices.Contains(c.Breaks, a.Harm) {
 					broken++
 				}
 			}
 			if !slices.Equal(own, a.Chain) || broken != 1 {
-				t.Errorf("seed %d: the chain of %v differs, or breaks it %d times", seed, a.Law, broken)
+				t.Errorf("seed %d: the chain of %v differs, or breaks it %d times", seed, a.Harm, broken)
 			}
 			for _, r := range a.Reruns {
 				k := slices.IndexFunc(w.Changes, func(c why.Tried) bool { return c.Change == r.Change })
 				if k < 0 && (r.Change.Kind != "lock-delay" || r.Helps()) {
-					t.Errorf("seed %d: a change for %v is missing", seed, a.Law)
+					t.Errorf("seed %d: a change for %v is missing", seed, a.Harm)
 				}
-				if k >= 0 && slices.Contains(w.Changes[k].Undoes, a.Law) != r.Helps() {
-					t.Errorf("seed %d: %v: undone %v, the rerun says %d", seed, a.Law, w.Changes[k].Undoes, r.Count)
+				if k >= 0 && slices.Contains(w.Changes[k].Undoes, a.Harm) != r.Helps() {
+					t.Errorf("seed %d: %v: undone %v, the rerun says %d", seed, a.Harm, w.Changes[k].Undoes, r.Count)
 				}
 			}
 		}
@@ -347,7 +347,7 @@ func TestTogetherIsTheSumOfTheAnswers(t *testing.T) {
 			merged++
 			// What is left out of the short table must be in it under a milder change.
 			if c.Spare && !slices.ContainsFunc(w.Changes, func(o why.Tried) bool {
-				return !o.Spare && !slices.ContainsFunc(c.Undoes, func(l audit.Law) bool { return !slices.Contains(o.Undoes, l) })
+				return !o.Spare && !slices.ContainsFunc(c.Undoes, func(l why.Harm) bool { return !slices.Contains(o.Undoes, l) })
 			}) {
 				t.Errorf("seed %d: change %d is left out, and no other one undoes %v", seed, i, c.Undoes)
 			}
@@ -396,7 +396,7 @@ func TestAnswersOfRandomPrograms(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		answers := result.Answers
+		answers := slices.DeleteFunc(result.Answers, func(a why.Answer) bool { return a.Harm >= why.RejectedWrite })
 		if !reflect.DeepEqual(before, *p) {
 			t.Fatalf("seed %d: explaining changes the program", seed)
 		}
@@ -412,18 +412,18 @@ func TestAnswersOfRandomPrograms(t *testing.T) {
 		for _, a := range answers {
 			explained++
 			if len(a.Chain) == 0 {
-				t.Errorf("seed %d: %v has no chain", seed, a.Law)
+				t.Errorf("seed %d: %v has no chain", seed, a.Harm)
 			}
 			for i, l := range a.Chain {
 				if i > 0 && l.At.Before(a.Chain[i-1].At) {
-					t.Errorf("seed %d: the chain of %v goes back in time", seed, a.Law)
+					t.Errorf("seed %d: the chain of %v goes back in time", seed, a.Harm)
 				}
 			}
 			for _, r := range a.Reruns {
 				if r.Helps() {
 					helped++
 				}
-				if got := audit.Judge(engine.Run(changed[r.Change])).Counts[a.Law]; got != r.Count {
+				if got := audit.Judge(engine.Run(changed[r.Change])).Counts[a.Harm]; got != r.Count {
 					t.Errorf("seed %d: a rerun says %d, run again %d", seed, r.Count, got)
 				}
 			}

@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"dlock/dsl"
+	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/analysis/why"
 	"dlock/internal/report/page"
@@ -29,6 +30,9 @@ type jsonWhy struct {
 	Chain    []jsonCause  `json:"chain"`   // all chains in one
 	Changes  []jsonChange `json:"changes"` // each change once
 
+	Symptoms []jsonSymptom `json:"symptoms,omitempty"`
+	Nearby   int           `json:"nearby,omitempty"` // schedules in which each helping change was tested
+
 	Partial   bool `json:"partial,omitempty"`   // the work limit or an interrupt left changes untried
 	Undecided int  `json:"undecided,omitempty"` // changes whose run reached a limit
 }
@@ -48,6 +52,18 @@ type jsonChange struct {
 	New    []string `json:"new"` // laws that are broken only now
 	Final  string   `json:"final"`
 	Says   string   `json:"says"`
+
+	Lockout        bool     `json:"lockout,omitempty"`
+	Robust         *bool    `json:"robust,omitempty"` // absent unless it helps and was tested
+	Held           []string `json:"held,omitempty"`
+	Fails          string   `json:"fails,omitempty"`
+	Counterexample string   `json:"counterexample,omitempty"`
+}
+
+// jsonSymptom is a harm that no law covers.
+type jsonSymptom struct {
+	Name string `json:"name"`
+	Says string `json:"says"`
 }
 
 type jsonAnswer struct {
@@ -104,12 +120,16 @@ func whyJSON(e *Explained) jsonWhy {
 	out := jsonWhy{
 		Name: r.Name, Kind: "why", Line: r.Line, Limit: words.LimitWord(rec.Limit), Settings: words.SettingsJSON(r.Settings), Lets: words.ValuesJSON(r.Lets),
 		Final: words.Plain(rec.FinalText()), Verdict: t.Verdict(), Fault: words.FaultWord(r.Audit.Fault), Counts: words.CountsJSON(&r.Audit.Counts, audit.Beside(rec.Program)),
-		Answers: []jsonAnswer{}, Chain: []jsonCause{}, Changes: []jsonChange{}, Partial: e.Short, Undecided: e.Undecided,
+		Answers: []jsonAnswer{}, Chain: []jsonCause{}, Changes: []jsonChange{}, Partial: e.Short, Undecided: e.Undecided, Nearby: len(e.Nearby),
 	}
 	answers := e.byGravity()
 	for i := range answers {
 		a := &answers[i]
-		answer := jsonAnswer{Law: a.Law.String(), Count: a.Count, Finding: t.FindingJSON(&a.Finding), Chain: []jsonLink{}, Reruns: []jsonRerun{}}
+		if _, ok := a.Harm.Law(); !ok {
+			out.Symptoms = append(out.Symptoms, jsonSymptom{a.Harm.String(), t.symptom(a)})
+			continue
+		}
+		answer := jsonAnswer{Law: a.Harm.String(), Count: a.Count, Finding: t.FindingJSON(&a.Finding), Chain: []jsonLink{}, Reruns: []jsonRerun{}}
 		for j := range a.Chain {
 			answer.Chain = append(answer.Chain, t.linkJSON(&a.Chain[j]))
 		}
@@ -121,11 +141,24 @@ func whyJSON(e *Explained) jsonWhy {
 	w := why.Together(answers)
 	for i := range w.Chain {
 		c := &w.Chain[i]
-		out.Chain = append(out.Chain, jsonCause{t.linkJSON(&c.Link), words.LawNames(c.Leads), words.LawNames(c.Breaks)})
+		out.Chain = append(out.Chain, jsonCause{t.linkJSON(&c.Link), names(c.Leads), names(c.Breaks)})
 	}
 	for i := range w.Changes {
-		c := &w.Changes[i]
-		out.Changes = append(out.Changes, jsonChange{t.changedJSON(c.Rerun), words.LawNames(c.Undoes), words.LawNames(c.Leaves), words.LawNames(c.New), words.Plain(c.Final), t.outcome(c.Rerun).String()})
+		out.Changes = append(out.Changes, t.changeJSON(&w.Changes[i]))
+	}
+	return out
+}
+
+func (t *explainer) changeJSON(c *why.Tried) jsonChange {
+	out := jsonChange{jsonChanged: t.changedJSON(c.Rerun), Undoes: names(c.Undoes), Leaves: names(c.Leaves), New: words.LawNames(c.New),
+		Final: words.Plain(c.Final), Says: t.outcome(c.Rerun).String(), Lockout: c.Lockout}
+	if c.Nearby != nil {
+		robust := c.Robust()
+		out.Robust, out.Held = &robust, names(c.Nearby.Held)
+		if x := c.Nearby.Counterexample; x != nil {
+			out.Fails = t.failure(x)
+			out.Counterexample = "scenario " + compile.Quote(out.Change+": "+out.Fails) + "\n\n" + x.Source
+		}
 	}
 	return out
 }

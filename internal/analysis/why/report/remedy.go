@@ -1,11 +1,9 @@
 package report
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
-	"dlock/audit"
 	"dlock/engine"
 	"dlock/internal/analysis/why"
 	"dlock/internal/report/page"
@@ -14,13 +12,7 @@ import (
 )
 
 // remedies tells which changes help, and in full also which do not. It says nothing that no rerun has shown.
-func (t *explainer) remedies(p *page.Page, w *why.Whole, asked []audit.Law, full bool) {
-	type row struct {
-		with           changes
-		undoes, leaves string
-		shows          page.Cell
-		harms          bool
-	}
+func (t *explainer) remedies(p *page.Page, w *why.Whole, asked []why.Harm, full bool) {
 	var rows []row
 	var useless, idle changes
 	for i := range w.Changes {
@@ -32,9 +24,9 @@ func (t *explainer) remedies(p *page.Page, w *why.Whole, asked []audit.Law, full
 		case len(c.Undoes) == 0:
 			useless.add(besides(t.change(c.Rerun), c.Rerun), words.StepOn(t.Record.Program, c.Change.Line))
 		case full || !c.Spare:
-			r := row{changes{}, words.Signs(c.Undoes), words.Signs(c.Leaves), t.outcome(c.Rerun), c.Harms()}
+			r := t.row(c)
 			same := slices.IndexFunc(rows, func(o row) bool {
-				return o.undoes == r.undoes && o.leaves == r.leaves && slices.Equal(o.shows, r.shows)
+				return o.group == r.group && o.undoes == r.undoes && o.leaves == r.leaves && slices.Equal(o.shows, r.shows)
 			})
 			if same < 0 {
 				same = len(rows)
@@ -52,24 +44,9 @@ func (t *explainer) remedies(p *page.Page, w *why.Whole, asked []audit.Law, full
 		about += "; " + words.Count(others, "change") + doNot(others) + " help (--full)"
 	}
 	p.Section(page.Bold.Say("What helps"), page.Say(about))
-	if len(rows) > 0 {
-		slices.SortStableFunc(rows, func(a, b row) int { return boolOrder(a.harms) - boolOrder(b.harms) })
-		head := []string{"change", "undoes", "leaves", "what then happens"}
-		if len(asked) == 1 {
-			head = []string{head[0], head[3]}
-		}
-		g := p.Table(head...)
-		g.Most = widestChange
-		for _, r := range rows {
-			cells := []page.Cell{{page.Say(r.with.list("or"))}, {page.Good.Say(r.undoes)}, {page.Bad.Say(r.leaves)}, r.shows}
-			if len(asked) == 1 {
-				cells = []page.Cell{cells[0], cells[3]}
-			}
-			g.Cells(cells...)
-		}
-	}
+	t.groups(p, rows, len(asked) > 1)
 	if none := t.withoutRemedy(w, asked); len(none) > 0 {
-		p.Para(page.Say("No single change that was tried undoes " + words.List(words.LawNames(none), "or") + "."))
+		p.Para(page.Say("No single change that was tried undoes " + words.List(names(none), "or") + "."))
 	}
 	if n := t.explained.Undecided; n > 0 {
 		p.Para(page.Say("Not known: " + words.Count(n, "change") + " with which the run reaches a limit."))
@@ -78,7 +55,7 @@ func (t *explainer) remedies(p *page.Page, w *why.Whole, asked []audit.Law, full
 		p.Para(page.Say("The search stopped early, so other changes may help too."))
 	}
 	if full && len(useless) > 0 {
-		p.Para(page.Say("No help, the same laws stay broken: " + useless.list("and") + "."))
+		p.Para(page.Say("No help, the same laws stay broken or nobody gets the lock: " + useless.list("and") + "."))
 	}
 	if full && len(idle) > 0 {
 		p.Para(page.Say("No effect, every event stays the same: " + idle.list("and") + "."))
@@ -86,7 +63,7 @@ func (t *explainer) remedies(p *page.Page, w *why.Whole, asked []audit.Law, full
 }
 
 // widestChange leaves room for what a change does.
-const widestChange = 30
+const widestChange = 32
 
 // changes are the names of changes, those to one line together.
 type changes []changesOn
@@ -119,14 +96,17 @@ func (c changes) list(and string) string {
 }
 
 // withoutRemedy lists the laws that no change undoes.
-func (t *explainer) withoutRemedy(w *why.Whole, asked []audit.Law) []audit.Law {
-	return slices.DeleteFunc(slices.Clone(asked), func(l audit.Law) bool {
+func (t *explainer) withoutRemedy(w *why.Whole, asked []why.Harm) []why.Harm {
+	return slices.DeleteFunc(slices.Clone(asked), func(l why.Harm) bool {
 		return slices.ContainsFunc(w.Changes, func(c why.Tried) bool { return slices.Contains(c.Undoes, l) })
 	})
 }
 
 // besides names with a change that does not help what it breaks.
 func besides(word string, r *why.Rerun) string {
+	if r.Lockout && !r.Harms() {
+		return word + " (nobody gets the lock)"
+	}
 	if !r.Harms() {
 		return word
 	}
@@ -146,8 +126,14 @@ func (t *explainer) outcome(r *why.Rerun) page.Cell {
 	if t.Record.Program.OnlyEffects() {
 		parts[0] = words.Number(r.Effects) + " done"
 	}
+	if !slices.ContainsFunc(t.Record.Program.Steps, func(s engine.Step) bool { return s.Verb.Writes() }) {
+		parts = nil
+	}
 	if s := t.shown(r); s != "" {
-		parts = []string{t.capital(s), parts[0]}
+		parts = slices.Insert(parts, 0, s)
+	}
+	if len(parts) == 0 {
+		parts = []string{"the same events"}
 	}
 	c := page.Cell{page.Say(strings.Join(parts, "; "))}
 	if r.Harms() {
@@ -182,7 +168,10 @@ func (t *explainer) brief(e *engine.Event) string {
 	h := t.Happened(e)
 	deed := e.Verb.String()
 	switch {
-	case e.Client == engine.None || e.Outcome == engine.Done || e.Outcome == engine.Sent:
+	case e.Client == engine.None || e.Verb == engine.Notice || e.Outcome == engine.Done || e.Outcome == engine.Sent:
+		if e.Outcome == engine.Sent && t.Step(e.Step).Wait {
+			return "at " + t.Tick(e.At.Tick) + " " + h.Who + " waits for " + t.Lock()
+		}
 		return "at " + t.Tick(e.At.Tick) + " " + t.clause(e, &h)
 	case e.Outcome == engine.Waiting:
 		comes := " is refused at first"
@@ -212,6 +201,12 @@ func (t *explainer) brief(e *engine.Event) string {
 // change names a change as the language writes it, without its line. What is set for one lock of several has that lock's name.
 func (t *explainer) change(r *why.Rerun) string {
 	word := t.changed(r)
+	if r.Change.Gated {
+		word += ", with work only if granted"
+	}
+	if c := &r.Change; c.Line == 0 && (c.Guard != 0 || c.Kind == why.ReadLocked || c.Kind == why.LateRelease) {
+		word += " everywhere"
+	}
 	if lock := r.Change.Lock; lock != engine.None {
 		return word + " for " + t.Record.Program.Locks[lock].Name
 	}
@@ -220,8 +215,11 @@ func (t *explainer) change(r *why.Rerun) string {
 
 func (t *explainer) changed(r *why.Rerun) string {
 	c := &r.Change
-	name, v := setting(c)
-	word := name + " " + fmt.Sprint(v)
+	v, isSetting := c.Setting()
+	word := string(c.Kind)
+	if isSetting {
+		word += " " + v.InUnits(t.Record.Program.Millis).Text()
+	}
 	switch c.Kind {
 	case "fence-at":
 		if c.Fenced {
@@ -239,7 +237,15 @@ func (t *explainer) changed(r *why.Rerun) string {
 		default:
 			return "any lock-delay up to " + t.Tick(c.Settings.LockDelay)
 		}
-	case why.Ends, why.Looks:
+	case why.LongerTTL:
+		return "ttl " + t.Tick(c.Ticks) + " (longer)"
+	case why.ShorterTTL:
+		return "ttl " + t.Tick(c.Ticks) + " (shorter)"
+	case why.Drop:
+		return "drop the " + c.Verb.String()
+	case why.RetryRelease:
+		return "a second release"
+	case why.Ends, why.Looks, why.Watchdog, why.Keepalive, why.Retry:
 		return string(c.Kind) + " " + t.Tick(c.Ticks)
 	case why.KeepState:
 		return "restarts that keep their state"
@@ -251,9 +257,6 @@ func (t *explainer) changed(r *why.Rerun) string {
 		return "no " + string(c.Kind)
 	case "guard before":
 		return "guard before " + t.Tick(c.Before)
-	}
-	if name == "" {
-		return string(c.Kind)
 	}
 	return word
 }

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"dlock/audit"
 	"dlock/dsl"
 	"dlock/engine"
 	"dlock/internal/analysis/why"
@@ -33,9 +32,10 @@ func Markdown(w io.Writer, s *dsl.Script, runs []Explained, o words.Options) err
 type explainer struct {
 	*run.Teller
 	explained *Explained // nil in one that only words events
+	opens     bool       // its clauses start a sentence
 }
 
-func newExplainer(e *Explained) *explainer { return &explainer{run.Tell(e.Run), e} }
+func newExplainer(e *Explained) *explainer { return &explainer{Teller: run.Tell(e.Run), explained: e} }
 
 // event gives an event of the run, and who explains it: of several locks and resources the one that it is about.
 func (t *explainer) event(index int32) (*explainer, *engine.Event) {
@@ -68,6 +68,9 @@ func whyPage(s *dsl.Script, runs []Explained, full bool) *page.Page {
 			p.Para(page.Good.Say("ok"), page.Say("  No law is broken."))
 		default:
 			t.verdicts(p)
+			if e.Run.Failed() && e.Run.Audit.Clean() {
+				run.Claims(p, e.Run.Claims, words.Options{})
+			}
 			t.answers(p, e.byGravity(), full)
 		}
 	}
@@ -99,33 +102,47 @@ func (t *explainer) verdicts(p *page.Page) {
 
 // byGravity gives the answers, that about the gravest law first.
 func (e *Explained) byGravity() []why.Answer {
-	rank := func(l audit.Law) int { return slices.Index(words.Gravest(), l) }
+	rank := func(h why.Harm) int {
+		if law, ok := h.Law(); ok {
+			return law.Rank()
+		}
+		return int(h) + 1
+	}
 	answers := slices.Clone(e.Answers)
-	slices.SortStableFunc(answers, func(a, b why.Answer) int { return cmp.Compare(rank(a.Law), rank(b.Law)) })
+	slices.SortStableFunc(answers, func(a, b why.Answer) int { return cmp.Compare(rank(a.Harm), rank(b.Harm)) })
 	return answers
 }
 
 // answers tells what is broken, what led to it, and what helps.
 func (t *explainer) answers(p *page.Page, answers []why.Answer, full bool) {
 	w := why.Together(answers)
-	var asked []audit.Law
-	p.Section(page.Bold.Say("Laws"))
+	var asked []why.Harm
+	title := "Laws"
+	if _, ok := answers[0].Harm.Law(); !ok {
+		title = "What went wrong"
+	}
+	p.Section(page.Bold.Say(title))
 	g := p.Table("", "", "", "")
 	for i := range answers {
 		a := &answers[i]
-		asked = append(asked, a.Law)
-		s := t.capital(t.Broken(&a.Finding)) + "."
+		asked = append(asked, a.Harm)
+		law, ok := a.Harm.Law()
+		if !ok {
+			g.Row(page.Say(a.Harm.Sign()), page.Say("noted"), page.Say(a.Harm.String()), page.Say(t.symptom(a)))
+			continue
+		}
+		s := t.Broken(&a.Finding)
 		if a.Count > 1 {
 			which := "one"
 			if a.First {
 				which = "the first"
 			}
-			s += " This is " + which + " of " + words.Number(a.Count) + "."
+			s += ". This is " + which + " of " + words.Number(a.Count) + "."
 			if a.Next != engine.Forever {
 				s += " `--at " + t.Tick(a.Next) + "` explains the next one."
 			}
 		}
-		g.Row(page.Say(a.Law.Sign()), words.BrokenWord(a.Law, ""), page.Say(a.Law.String()), page.Say(s))
+		g.Row(page.Say(law.Sign()), words.BrokenWord(law, ""), page.Say(law.String()), page.Say(s))
 	}
 	p.Section(page.Bold.Say("What led to it"))
 	head := []string{">" + t.TimeWord(), ">line", "breaks", "event"}
@@ -139,9 +156,9 @@ func (t *explainer) answers(p *page.Page, answers []why.Answer, full bool) {
 			i++
 			c = &w.Chain[i]
 		}
-		row := []page.Span{page.Say(t.Stretch(from, c.At.Tick)), page.Say(words.PlaceOf(t.Record.Program, c.Line).String()), page.Bad.Say(words.Signs(c.Breaks)), page.Say(said)}
+		row := []page.Span{page.Say(t.Stretch(from, c.At.Tick)), page.Say(words.PlaceOf(t.Record.Program, c.Line).String()), page.Bad.Say(signs(c.Breaks)), page.Say(said)}
 		if full {
-			row = slices.Insert(row, 2, page.Say(words.Signs(c.Leads)))
+			row = slices.Insert(row, 2, page.Say(signs(c.Leads)))
 		}
 		chain.Row(row...)
 	}
@@ -156,35 +173,6 @@ func (t *explainer) repeats(a, b *why.Cause) bool {
 	of, x := t.event(a.Index)
 	_, y := t.event(b.Index)
 	return x != nil && y != nil && x.Step == y.Step && x.Client == y.Client && of.Regular(x) && of.Regular(y)
-}
-
-// capital starts a sentence, unless it starts with a name: a client's, which may differ from another's in nothing but its
-// capitals, or a server's.
-func (t *explainer) capital(s string) string {
-	n := strings.IndexFunc(s, func(r rune) bool {
-		return r != '_' && (r < '0' || r > '9') && (r < 'A' || r > 'Z') && (r < 'a' || r > 'z')
-	})
-	if n < 0 {
-		n = len(s)
-	}
-	if n == 0 || s[0] < 'a' || s[0] > 'z' || strings.TrimRight(s[:n], "0123456789") == "s" || t.startsWithName(s) {
-		return s
-	}
-	return strings.ToUpper(s[:1]) + s[1:]
-}
-
-// startsWithName reports whether a sentence starts with the name of a client, a lock or a resource.
-func (t *explainer) startsWithName(s string) bool {
-	starts := func(name string) bool {
-		rest, ok := strings.CutPrefix(s, name)
-		return ok && (rest == "" || strings.IndexByte(" ',.:;", rest[0]) >= 0)
-	}
-	p := t.Record.Program
-	if p.Whole != nil {
-		p = p.Whole
-	}
-	return slices.ContainsFunc(p.Clients, starts) || slices.ContainsFunc(p.Locks, func(l engine.Lock) bool { return starts(l.Name) }) ||
-		slices.ContainsFunc(p.Resources, func(r engine.Guarded) bool { return starts(r.Name) })
 }
 
 // link words one event of a chain as a sentence.
@@ -216,7 +204,8 @@ func (t *explainer) link(l *why.Link) string {
 		return t.Client(l.Client) + "'s " + of.lease() + " on " + words.Server(l.Server) + how + "."
 	default:
 		if of, e := t.event(l.Index); e != nil {
-			return t.capital(of.sentence(e)) + "."
+			of.opens = true
+			return of.sentence(e) + "."
 		}
 		return ""
 	}
@@ -282,6 +271,8 @@ func (t *explainer) clause(e *engine.Event, h *run.Happening) string {
 		return who + " crashes"
 	case e.Verb == engine.ClientRestart:
 		return who + " restarts"
+	case e.Verb == engine.KeepaliveStop:
+		return who + "'s keepalives stop"
 	case e.Verb == engine.WatchdogStop:
 		return who + "'s watchdog stops"
 	case e.Verb == engine.Notice:
@@ -303,15 +294,15 @@ func (t *explainer) clause(e *engine.Event, h *run.Happening) string {
 	case e.Verb == engine.ServerRestart:
 		return who + t.numbered(e, " comes up (", " come up (") + h.What + ")"
 	case e.Verb == engine.ServerRevoke:
-		return lock + " on " + who + " is freed"
+		return who + t.numbered(e, " frees ", " free ") + lock + " by force"
 	case e.Verb == engine.ResourceForget:
-		return "the resource forgets"
+		return t.the() + " resource forgets"
 	case e.Verb == engine.Cut:
 		return who + " is cut off (" + h.What + ")"
 	case e.Verb == engine.Heal:
 		return who + " is connected again (" + h.What + ")"
 	case e.Verb == engine.Do && e.Outcome == engine.Performed && e.Reason == engine.ReasonNone:
-		return who + " does" + strings.TrimPrefix(h.What, "do")
+		return who + " does " + words.Value(t.Record.Program.TextOf(t.Step(e.Step))) + words.Prefixed(" to ", t.Resource())
 	case e.Verb == engine.Check:
 		return deed + " says " + e.Outcome.String()
 	default:
@@ -320,7 +311,7 @@ func (t *explainer) clause(e *engine.Event, h *run.Happening) string {
 }
 
 func (t *explainer) clockChange(e *engine.Event, who string) string {
-	clock := t.numbered(e, "the clock of ", "the clocks of ") + who
+	clock := t.the() + t.numbered(e, " clock of ", " clocks of ") + who
 	switch s := t.Step(e.Step); {
 	case s.ClockStop:
 		return clock + t.numbered(e, " stops", " stop")
@@ -331,6 +322,13 @@ func (t *explainer) clockChange(e *engine.Event, who string) string {
 	default:
 		return clock + t.numbered(e, " jumps +", " jump +") + t.Tick(s.ClockBy)
 	}
+}
+
+func (t *explainer) the() string {
+	if t.opens {
+		return "The"
+	}
+	return "the"
 }
 
 // numbered picks the singular or the plural for the actors of an event.
