@@ -172,6 +172,9 @@ func settings(p *engine.Program, lock int32, out []Change) []Change {
 			if v.Word == "" && i > 0 && !rule.Rare || w == "number" && i > 0 {
 				continue // of the numbers only the default is tried, and from a number only the way back to it
 			}
+			if w == "everywhere" && now.Handback != engine.HandbackAll {
+				continue // `all` is the smaller step
+			}
 			if w == "dropped" {
 				continue // losing state is a fault
 			}

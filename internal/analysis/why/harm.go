@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"dlock/audit"
-	"dlock/engine"
 	"dlock/internal/study"
 )
 
@@ -67,8 +66,7 @@ func count(original *study.Run, answers []Answer, run *study.Run) Counts {
 		case RejectedWrite:
 			n[a.Harm] = int64(len(rejectedWrites(run)))
 		case LongWait:
-			granted := slices.ContainsFunc(run.Record.Grants, func(g engine.Grant) bool { return g.Client == a.Finding.Client })
-			if _, ticks := longestStall(run.Record); 4*ticks > 3*a.Stall || !granted { // a repair has to save a quarter of the wait
+			if _, ticks := longestStall(run.Record); 4*ticks > 3*a.Stall { // a repair has to save a quarter of the wait
 				n[a.Harm] = 1
 			}
 		case FailedClaim:

@@ -155,7 +155,7 @@ func (t *tracer) waiting(trial int32) {
 			}
 		}
 	}
-	if len(seen) == 0 {
+	if len(seen) == 0 && t.rec.InFront(last) == nil {
 		t.blocker(&t.rec.Trials[trial])
 	}
 	for i := range t.rec.Faults {

@@ -63,6 +63,12 @@ func (t *trials) play(ctx context.Context, c Change) *study.Run {
 	switch {
 	case again != nil:
 		t.counts[c] = &measured{t.count(again), locksOut(t.run, again)}
+		for i := range t.out.Answers { // a wait is cured only by a grant
+			a := &t.out.Answers[i]
+			if a.Harm == LongWait && !slices.ContainsFunc(again.Record.Grants, func(g engine.Grant) bool { return g.Client == a.Finding.Client }) {
+				t.counts[c].counts[LongWait] = 1
+			}
+		}
 	case !t.out.Short:
 		t.counts[c] = nil
 		t.out.Undecided++

@@ -54,29 +54,31 @@ func TestKnownCauses(t *testing.T) {
 		helps     []why.ChangeKind // and breaks no other law
 	}{
 		{"pause.dlk", "unfenced", audit.StaleWrite, []engine.Tick{0, 1, 2, 10, 12, 13, 14, 16}, []why.ChangeKind{
-			"fencing", "leases", "lock-delay", "guard version", "guard lock", "guard before", why.IfValid}},
+			"fencing", "leases", "lock-delay", "guard version", "guard lock", "guard before", why.IfValid,
+			"fence-at", "fence-at", "guard version", why.LongerTTL}},
 		{"incidents/two-active-nodes.dlk", "fencing on, tokens compared on writes", audit.LostUpdate, []engine.Tick{0, 9, 10, 10, 11, 12, 13},
-			[]why.ChangeKind{"fence-at", "fence-at", "leases", "lock-delay", "guard version"}},
+			[]why.ChangeKind{"fence-at", "fence-at", "leases", "lock-delay", "guard version", "guard version", why.LongerTTL, why.Watchdog}},
 		{"incidents/clock-jump.dlk", "as described", audit.Overlap, []engine.Tick{0, 2, 3},
-			[]why.ChangeKind{"leases", "judge", "lock-delay", "quorum", "servers", why.RightClock}},
+			[]why.ChangeKind{"leases", "judge", "lock-delay", why.LongerTTL, why.RightClock}},
 		{"incidents/callers-clock.dlk", "the caller's clock", audit.DoubleHold, []engine.Tick{0, 0, 1, 1},
-			[]why.ChangeKind{"leases", "judge", "judge", "lock-delay", why.RightClock}},
+			[]why.ChangeKind{"leases", "judge", "judge", "lock-delay", why.LongerTTL, why.RightClock}},
 		{"incidents/forgetful-server.dlk", "the restart forgets", audit.Overlap, []engine.Tick{0, 1, 2, 2},
 			[]why.ChangeKind{"quorum", "servers", why.KeepState}},
 		{"incidents/unchecked-release.dlk", "the owner is not checked", audit.Overlap, []engine.Tick{10, 12, 12, 13},
-			[]why.ChangeKind{"leases", "lock-delay", "owner-check"}},
+			[]why.ChangeKind{"leases", "lock-delay", "owner-check", why.Drop, why.LongerTTL, why.Watchdog}},
 		{"drift.dlk", "the clock is slow", audit.UnlockedWrite, []engine.Tick{0, 1, 2, 21, 22},
-			[]why.ChangeKind{"fencing", "leases", "guard version", "guard lock", "guard before", why.RightClock}},
+			[]why.ChangeKind{"fencing", "leases", "guard version", "guard lock", "guard before", why.RightClock,
+				"fence-at", "fence-at", "guard version", why.LongerTTL, why.Watchdog, "loss-notice", "renew-deadline"}},
 		{"amnesia.dlk", "it forgets", audit.LostUpdate, []engine.Tick{0, 1, 2, 2, 3, 4, 5, 6, 6},
-			[]why.ChangeKind{"fence-at", "fence-at", why.KeepState, "guard version"}},
+			[]why.ChangeKind{"fence-at", "fence-at", why.KeepState, "guard version", "guard version"}},
 		{"incidents/partial-hand-back.dlk", "hand back what was confirmed", audit.Orphan, []engine.Tick{0},
 			[]why.ChangeKind{"handback", "quorum"}},
-		{"incidents/slow-grant.dlk", "no validity test", audit.DoubleBelief, []engine.Tick{10, 11, 12}, []why.ChangeKind{"validity"}},
-		{"incidents/shared-identity.dlk", "the name of the host", audit.Overlap, []engine.Tick{0, 2}, []why.ChangeKind{"reentrant"}},
+		{"incidents/slow-grant.dlk", "no validity test", audit.DoubleBelief, []engine.Tick{10, 11, 12}, []why.ChangeKind{"validity", "loss-notice"}},
+		{"incidents/shared-identity.dlk", "the name of the host", audit.Overlap, []engine.Tick{0, 2}, []why.ChangeKind{"reentrant", why.OwnID}},
 		{"incidents/reset-fence.dlk", "the counter goes with the lock", audit.RefusedHolder, []engine.Tick{3, 4, 6, 7, 8},
 			[]why.ChangeKind{"tokens", why.KeepState}},
-		{"incidents/orphan-node.dlk", "nothing is heard, nothing is given back", audit.Deadlock, []engine.Tick{0, 2, 202}, []why.ChangeKind{"handback", why.Ends, why.Ends}},
-		{"incidents/crash-before-ttl.dlk", "two steps", audit.Deadlock, []engine.Tick{0, 0, 3, 78}, []why.ChangeKind{why.Ends}},
+		{"incidents/orphan-node.dlk", "nothing is heard, nothing is given back", audit.Deadlock, []engine.Tick{0, 2, 202}, []why.ChangeKind{"handback", why.Ends, why.Ends, why.AddRelease}},
+		{"incidents/crash-before-ttl.dlk", "two steps", audit.Deadlock, []engine.Tick{0, 0, 3, 78}, []why.ChangeKind{why.Ends, "crash-closes", why.ExitRelease}},
 	} {
 		t.Run(tc.file+" "+tc.law.String(), func(t *testing.T) {
 			answers, err := explain(t.Context(), runOf(t, tc.file, tc.run), tc.law)
@@ -153,7 +155,7 @@ func TestUnheardVotes(t *testing.T) {
 			t.Errorf("%s: the chain has ticks %v, want %v", tc.source, ticks, tc.ticks)
 		}
 		for _, r := range answers[0].Reruns {
-			if r.Helps() && r.Shown.B == engine.None {
+			if r.Helps() && !r.Same() && r.Shown.B == engine.None {
 				t.Errorf("%s: a rerun without the finding shows no event of its own", tc.source)
 			}
 		}

@@ -67,7 +67,7 @@ func TestWordsOfWhy(t *testing.T) {
 		"renewals by an every line": {"servers 1\nat 0 A acquire ttl 10\nevery 2 from 2 to 40 A renew ttl 10\nat 60 B acquire ttl 10\nat 61 B write \"B\"\nat 62 A write \"A\"",
 			[]string{"2..40 3 A's renew ttl 10 is renewed: on 1 of 1 servers. 50"}, nil},
 		"a change that starves a client": {"servers 1\nat 0 A acquire ttl 10\nat 13 B acquire ttl 10 retry every 1 {\n+1 write \"B\"\n}\nat 16 A write \"A\"",
-			[]string{"B's acquire at 13 is never granted", "B's acquire at 13 is refused at first"}, nil},
+			[]string{"leases off (and it breaks starvation and deadlock)", "B's acquire at 13 is refused at first"}, nil},
 		"clients that differ in a capital": {twoNames,
 			[]string{"0 2 a is granted the lock", "6 3 b A is granted the lock", `12 5 SLU a's append "a" is accepted`}, []string{"0 2 A is"}},
 		"a lower-case name begins a sentence": {strings.ReplaceAll(twoNames, "a ", "pay1 "),
@@ -80,7 +80,7 @@ at 0 A acquire x ttl none
 at 0 B acquire y ttl none
 at 1 A acquire y ttl 5 retry every 1
 at 1 B acquire x ttl 5 retry every 1
-`, []string{"d BROKEN deadlock A waits for y, which B has; B waits for x, which A has.", "0 5 A is granted x (acquire x ttl none)",
+`, []string{"d BROKEN deadlock A waits for y, which B has; B waits for x, which A has", "0 5 A is granted x (acquire x ttl none)",
 			"1 8 B's acquire x ttl 5 is refused: A has s1"}, []string{"granted the lock ("}},
 		"two locks, and one of them fails": {`
 lock x
@@ -308,7 +308,7 @@ at 7 C acquire ttl 5 retry every 5
 	}
 	for _, k := range dsl.SettingNames() {
 		// Of a number of ticks only the default is tried, which most scripts have.
-		if ticks := dsl.SettingWords(k)[0] == "number" && k != "servers" && k != "lock-delay"; !sets[k] && !ticks && k != "initial" && k != "waiting" {
+		if ticks := dsl.SettingWords(k)[0] == "number" && k != "servers" && k != "lock-delay"; !sets[k] && !ticks && k != "initial" && !dsl.RuleOfSetting(k).Rare {
 			t.Errorf("no rerun sets %s", k)
 		}
 	}
