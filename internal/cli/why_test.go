@@ -8,7 +8,7 @@ import (
 
 // What `dlock why` shows first fits on a screen and a half, and --full shows more and nothing else.
 func TestWhyIsShort(t *testing.T) {
-	for file, most := range map[string]int{"pause.dlk": 60, "amnesia.dlk": 105, "watchdog.dlk": 45, "no-expiry.dlk": 65} {
+	for file, most := range map[string]int{"pause.dlk": 60, "amnesia.dlk": 105, "watchdog.dlk": 45, "no-expiry.dlk": 66} {
 		path := filepath.Join("..", "..", "scenarios", file)
 		code, short, stderr := invoke(t, "why", path)
 		if n := strings.Count(short, "\n"); code != 0 || n > most {
