@@ -125,7 +125,7 @@ func (w *World) checkDeadline(id int32) {
 	case renewing && !t.trying && w.p.Settings.Deadline == DeadlineFixed: // a pause put off the renewal that starts the deadline
 		w.setTimer(id, max(w.p.Steps[t.step].Watchdog, 1)+w.p.Settings.DeadlineAfter)
 	case t.session > 0:
-		w.abandonSession(t.client, t.session, t.step)
+		w.abandonSession(t.client, t.session, t.step, ByDeadline)
 	default:
 		w.abandonLock(t.client, t.lock, t.step, ByDeadline)
 	}

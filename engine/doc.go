@@ -6,5 +6,5 @@
 //
 // Reading order: program.go and record.go (input and output); machine.go, world.go and queue.go (the event loop); acquire.go, op.go,
 // message.go, vote.go, server.go and decide.go (one request); session.go and link.go (sessions); resource.go; pause.go, restart.go,
-// fault.go and cut.go (injected faults).
+// fault.go and cut.go (injected faults); remote.go (a real lock in place of the servers).
 package engine

@@ -19,11 +19,11 @@ func (w *World) abandonLock(client, lock, step int32, why Ending) {
 }
 
 // abandonSession ends a session at its client, with its locks and waits. The servers are not told.
-func (w *World) abandonSession(client, session, step int32) {
+func (w *World) abandonSession(client, session, step int32, why Ending) {
 	link := w.link(client, session)
 	link.ValidUntil, link.Beat, link.ended, link.LossTold, link.abandoned = NoLease, 0, w.Now, true, true
-	w.loseLocks(client, session, w.Now, ByDeadline)
-	w.noteLoss(client, None, step, ByDeadline)
+	w.loseLocks(client, session, w.Now, why)
+	w.noteLoss(client, None, step, why)
 	w.stopWaits(client, session, w.Now)
 	w.outcome(step, Lost)
 }

@@ -105,6 +105,10 @@ func (w *World) ask(o Op) {
 	o.Looks = o.Wait && w.rec.Trials[w.Trials[o.Trial].Record].Polls > 1
 	w.Ops = append(w.Ops, o)
 	id := o.ID
+	if w.remote != nil {
+		w.sendRemote(&w.Ops[id])
+		return
+	}
 	first, _ := w.parts(o.Lock)
 	w.eachServer(o.on, func(sv int32) {
 		sv += first

@@ -341,6 +341,7 @@ type Event struct {
 	// Background is set for a watchdog's renewals.
 	Background bool
 	// Cause is ByDeadline or ByWatch for a Notice that is no step; Step is then what took the lock or opened the session.
+	// With a Remote it is ByLost or BySession.
 	Cause Ending
 	lock  int8 // with Cause; None for a session
 }

@@ -36,7 +36,7 @@ func (w *World) write(i int32) {
 	switch {
 	case s.If == CondChecked && !c.Checked:
 		reason = ReasonUnchecked
-	case s.If == CondValid && (c.ValidUntil == NoLease || w.Clients[s.Client].Clock.At(w.Now.Tick) >= c.ValidUntil):
+	case s.If == CondValid && !w.valid(s.Client, s.Lock):
 		reason = ReasonInvalid
 	case s.IfValue.Set && w.copyMatches(s) == s.IfValue.Unless:
 		reason = ReasonValue

@@ -15,6 +15,7 @@ type World struct {
 	Now     Moment  // of the piece of work that is being done, or was done last
 	Horizon Tick    // the last tick at which a retry or a watchdog asks
 	walker  Walker  // nil in an ordinary run
+	remote  Remote  // nil in a simulation
 	Replies bool    // the record keeps them: for people, who ask for one run and not for a thousand cells
 
 	Clients []Client
@@ -83,7 +84,7 @@ type Walker interface {
 
 // Begin lays out a fresh world and queues every line that is scheduled by itself.
 func (w *World) Begin(p *Program, rec *Record, walker Walker) {
-	w.walker = walker
+	w.walker, w.remote = walker, nil
 	w.start(p, rec)
 }
 

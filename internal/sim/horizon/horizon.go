@@ -57,6 +57,12 @@ func Estimate(p *engine.Program, observed engine.Tick) engine.Tick {
 	return t.estimate(p)
 }
 
+// Quiet returns for how long a run can only repeat itself and then still change: two lease times and two rounds of retries.
+func Quiet(p *engine.Program) engine.Tick {
+	t := measure(p)
+	return t.quiet()
+}
+
 // With returns a copy of p that has another horizon. It shares p's steps.
 func With(p *engine.Program, h engine.Tick) *engine.Program {
 	q := *p
