@@ -75,6 +75,15 @@ linters:
           deny:
             - {pkg: github.com/spf13, desc: only the command line knows flags}
             - {pkg: dlock/internal/cli, desc: only the command line knows flags}
+        replay:
+          list-mode: lax
+          files: ["!**/internal/cli/*.go", "!**/internal/replay/**.go", "!$test"]
+          deny:
+            - {pkg: dlock/internal/replay, desc: only the command line's --on starts programs}
+        processes:
+          list-mode: strict
+          files: ["**/internal/replay/{adapter,proxy}/*.go", "!$test"]
+          allow: [$gostd]
         # These packages also run as WASM, and print the same bytes everywhere. `.ci/run` checks their indirect imports.
         pure:
           list-mode: lax
@@ -119,7 +128,7 @@ linters:
         - pattern: ^time\.(Now|Since|Until|Sleep|After|Tick|NewTimer|NewTicker)$
           msg: nothing in the core reads a clock
         - pattern: ^engine\.World$
-          msg: the world lies open for engine/walk and internal/sim alone; others run a program with a Machine
+          msg: the world lies open for engine/walk, internal/sim and internal/replay alone; others run a program with a Machine
     gocritic:
       disabled-checks:
         - ifElseChain
@@ -167,7 +176,7 @@ linters:
         name: false # what is both a test's and a benchmark's may well be a t
   exclusions:
     rules:
-      # Only the command line and the server may know a clock, and only main the process.
+      # Only the command line, the server and replays may know a clock, and only main the process.
       - linters: [forbidigo]
         path: _test\.go$
       - linters: [forbidigo]
@@ -183,6 +192,13 @@ linters:
       - linters: [forbidigo]
         path: ^internal/(cli|web/serve)/
         text: 'time\.'
+      # A replay drives the engine's clients in real time, and its adapters need processes and temporary folders.
+      - linters: [forbidigo]
+        path: ^internal/replay/
+        text: 'time\.|lies open'
+      - linters: [forbidigo]
+        path: ^internal/replay/adapter/
+        text: 'os\.'
       # Schedules in tests repeat words on purpose: `acquire ttl ttl`.
       - linters: [dupword]
         path: _test\.go$
