@@ -5,5 +5,5 @@ import "embed"
 
 // Files are the schedules, under their names in this folder.
 //
-//go:embed *.dlk explore/*.dlk incidents/*.dlk lesson/*.dlk profiles/*.dlk
+//go:embed *.dlk conformance/*.dlk explore/*.dlk incidents/*.dlk lesson/*.dlk profiles/*.dlk
 var Files embed.FS

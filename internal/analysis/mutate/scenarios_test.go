@@ -14,11 +14,12 @@ import (
 )
 
 // The examples show how to claim, so their claims are good. In the exercises of the lesson the claims are still to be written.
+// The claims of the conformance suite are loose on purpose: they must hold on real locks, which may be a tick or two late.
 func TestClaimsOfTheExamples(t *testing.T) {
 	const least = 90 // percent
 	seen := 0
 	err := fs.WalkDir(scenarios.Files, ".", func(name string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() || strings.HasPrefix(name, "lesson/") {
+		if err != nil || d.IsDir() || strings.HasPrefix(name, "lesson/") || strings.HasPrefix(name, "conformance/") {
 			return err
 		}
 		text, err := scenarios.Files.ReadFile(name)
