@@ -8,7 +8,7 @@
 ((word) @keyword (#any-of? @keyword "caller-ttl"))
 ((word) @type.builtin (#any-of? @type.builtin "overlap" "unfair" "starvation" "deadlock" "orphan"))
 ((word) @function (#any-of? @function "acquire" "renew" "release" "read" "append" "write" "do" "check" "notice" "assume" "pause" "crash" "watchdog" "connect" "keepalive" "disconnect" "restart" "clock" "revoke" "forget" "cut" "heal"))
-((word) @keyword (#any-of? @keyword "ttl" "on" "rate" "retry" "shared" "afresh" "wait" "steal" "give" "up" "as" "recreate" "if" "guard" "arrives" "reply" "tries"))
+((word) @keyword (#any-of? @keyword "ttl" "on" "rate" "retry" "shared" "afresh" "wait" "steal" "give" "up" "timeout" "as" "recreate" "if" "unless" "guard" "arrives" "reply" "tries"))
 ((word) @constant (#any-of? @constant "granted" "denied" "renewed" "lost" "released" "expired" "taken" "accepted" "rejected" "yes" "no" "unheard" "skipped" "heard" "done" "connected"))
 ((word) @type (#any-of? @type "servers" "quorum" "fencing" "leases" "handback" "tokens" "validity" "judge" "reentrant" "permits" "initial" "waiting" "horizon" "upgrade" "profile"))
 ((word) @constant (#any-of? @constant "redsync" "redisson" "etcd" "zookeeper" "consul" "kubernetes" "postgres"))

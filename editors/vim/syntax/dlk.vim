@@ -13,7 +13,7 @@ syntax match dlkLine /\<\%(scenario\|lock\|let\|at\|every\|when\|steps\|use\|me\
 syntax match dlkProfile /\<\%(redsync\|redisson\|etcd\|zookeeper\|consul\|kubernetes\|postgres\)\>\%([-.]\k\)\@!/
 syntax match dlkSetting /\<\%(servers\|quorum\|fencing\|leases\|handback\|tokens\|validity\|judge\|reentrant\|permits\|initial\|waiting\|horizon\|upgrade\|profile\)\>\%([-.]\k\)\@!/
 syntax match dlkOutcome /\<\%(granted\|denied\|renewed\|lost\|released\|expired\|taken\|accepted\|rejected\|yes\|no\|unheard\|skipped\|heard\|done\|connected\)\>\%([-.]\k\)\@!/
-syntax match dlkSuffix /\<\%(ttl\|on\|rate\|retry\|shared\|afresh\|wait\|steal\|give[ \t]\+up\|as\|recreate\|if\|guard\|arrives\|reply\|tries\)\>\%([-.]\k\)\@!/
+syntax match dlkSuffix /\<\%(ttl\|on\|rate\|retry\|shared\|afresh\|wait\|steal\|give[ \t]\+up\|timeout\|as\|recreate\|if\|unless\|guard\|arrives\|reply\|tries\)\>\%([-.]\k\)\@!/
 syntax match dlkVerb /\<\%(acquire\|renew\|release\|read\|append\|write\|do\|check\|notice\|assume\|pause\|crash\|watchdog\|connect\|keepalive\|disconnect\|restart\|clock\|revoke\|forget\|cut\|heal\)\>\%([-.]\k\)\@!/
 syntax match dlkLaw /\<\%(overlap\|unfair\|starvation\|deadlock\|orphan\)\>\%([-.]\k\)\@!/
 syntax match dlkWord /\<\%(caller-ttl\)\>\%([-.]\k\)\@!/
