@@ -1,0 +1,85 @@
+package replay
+
+import (
+	"time"
+
+	"dlock/engine"
+)
+
+// A ttl that is not shortened, as in a file with units, ends a little after its scheduled time, because its request took a while.
+// The code here keeps steps and answers on the side of an expiry where the schedule has them.
+
+// holding identifies a process's lease, or with lock None its session.
+type holding struct {
+	by   *process
+	lock int32
+}
+
+type lease struct {
+	end  engine.Tick // by the schedule
+	over time.Time   // by when a punctual server has ended it
+}
+
+// expiryMargin covers servers that count in whole milliseconds.
+const expiryMargin = 2 * time.Millisecond
+
+func (d *driver) trackLease(m *message, outcome engine.Outcome) {
+	r := m.request
+	key := holding{m.from, r.op.Lock}
+	if r.op.Verb.OfSession() {
+		key.lock = engine.None
+	}
+	switch outcome {
+	case engine.Released:
+		delete(d.leases, key)
+	case engine.Granted, engine.Renewed, engine.Connected:
+		delete(d.leases, key)
+		if ttl := ttlOf(d.p, r.step); ttl > 0 {
+			d.leases[key] = lease{d.now + ttl, m.At.Add(d.clock.ttl(ttl) + expiryMargin)}
+		}
+	}
+}
+
+// awaitExpiries delays a request until the leases that are over by the schedule are over in fact.
+func (d *driver) awaitExpiries() {
+	for _, l := range d.leases {
+		if l.end <= d.now && time.Now().Before(l.over) {
+			d.await(nil, l.over)
+		}
+	}
+}
+
+// dateInRealTime returns the latest scheduled time within the tolerance before a message, or else its measured time.
+func (d *driver) dateInRealTime(m *message) engine.Tick {
+	r, measured, cause := m.request, d.clock.tickOf(m.At), d.now
+	for key, l := range d.leases {
+		if d.now < l.end && l.end <= measured && (r == nil || key.lock == r.op.Lock || key.lock == engine.None) {
+			cause = max(cause, l.end)
+		}
+	}
+	switch {
+	case r == nil:
+	case r.prompt && persists(r.step) && m.Outcome == "granted":
+		return cause
+	case r.prompt:
+		if cause > d.now && suggestsExpiry(outcomes[m.Outcome]) {
+			d.overrun("%s is too close to the end of a lease at %s to tell which came first", r.name, d.clock.format(cause))
+		}
+		return d.now
+	case r.op.Verb == engine.Acquire && d.lock.libraryPersists(r.step):
+		if every := r.step.Retry; every > 0 {
+			cause = max(cause, measured-(measured-r.op.Sent.Tick)%every)
+		}
+		if until := d.world.Trials[r.op.Trial].Until; until <= measured {
+			cause = max(cause, until)
+		}
+	}
+	if d.clock.length(measured-cause) <= d.clock.tolerance() {
+		return cause
+	}
+	return measured
+}
+
+func suggestsExpiry(o engine.Outcome) bool {
+	return o == engine.Granted || o == engine.Lost || o == engine.Expired || o == engine.No
+}

@@ -1,0 +1,150 @@
+package replay
+
+import (
+	"slices"
+	"time"
+
+	"dlock/engine"
+	"dlock/internal/replay/adapter"
+)
+
+// request is a call into the library.
+type request struct {
+	name      string // such as "A's acquire"
+	word      string
+	op        engine.Op // as it was sent
+	step      *engine.Step
+	sent      time.Time
+	prompt    bool // it has no reason to block
+	overtaken bool // a later request of its tick was sent before its answer came
+	answer    *adapter.Message
+}
+
+// Send implements engine.Remote.
+func (d *driver) Send(op int32) { d.unsent = append(d.unsent, op) }
+
+// Valid implements engine.Remote.
+func (d *driver) Valid(client, lock int32) bool {
+	for _, b := range slices.Backward(d.rec.Beliefs) {
+		if b.Client == client && b.Lock == lock {
+			if b.Ended == engine.ByNotice || b.Ended == engine.ByRefusal { // the application knows more than its library
+				return false
+			}
+			break
+		}
+	}
+	pr := d.clients[client]
+	r := &request{op: engine.Op{ID: engine.None, Lock: lock}, step: d.current, prompt: true}
+	d.call(pr, r, adapter.Request{Op: "valid", Lock: lockName(d.p, lock)})
+	return r.answer != nil && r.answer.Outcome == "yes"
+}
+
+func (d *driver) sendRequests() {
+	for _, id := range d.unsent {
+		if d.err == nil {
+			d.send(&d.world.Ops[id])
+		}
+	}
+	d.unsent = d.unsent[:0]
+}
+
+func (d *driver) send(o *engine.Op) {
+	pr, s := d.clients[o.Client], &d.p.Steps[o.Step]
+	r := &request{op: *o, step: s}
+	if !o.Background {
+		if !persists(s) {
+			d.awaitServers()
+		}
+		d.armFaults(pr, r)
+	} else if o.Verb == engine.Renew {
+		d.note(s, "dlock sends the renewals, because the adapter has no watchdog")
+	}
+	d.awaitExpiries()
+	d.letGo(pr, o)
+	r.prompt = !pr.disturbed && len(pr.pending) == 0 && !d.mayQueue(r)
+	for _, other := range d.clients {
+		for _, earlier := range other.pending {
+			earlier.overtaken = earlier.overtaken || earlier.op.Sent.Tick == d.now && other != pr
+		}
+	}
+	d.call(pr, r, d.encode(o, s))
+}
+
+// mayQueue reports whether an acquire is allowed to wait, and has somebody to wait for.
+func (d *driver) mayQueue(r *request) bool {
+	o := &r.op
+	return o.Verb == engine.Acquire && (d.lock.libraryPersists(r.step) || r.step.GiveUp > 0) &&
+		slices.ContainsFunc(d.rec.Attempts[:o.Attempt], func(a engine.Attempt) bool { return a.Lock == o.Lock })
+}
+
+// letGo forgets what a release or a disconnect gives up, so that the library's news of its loss is ignored.
+func (d *driver) letGo(pr *process, o *engine.Op) {
+	switch {
+	case o.Verb == engine.Release && !d.rec.Asks[o.Index].Nested:
+		pr.grants[o.Lock] = engine.None
+	case o.Verb == engine.Disconnect:
+		d.forgetSession(pr)
+	}
+}
+
+func (d *driver) forgetSession(pr *process) {
+	pr.connect = engine.None
+	for lock, step := range pr.grants {
+		if step != engine.None && d.p.Steps[step].InSession {
+			pr.grants[lock] = engine.None
+		}
+	}
+}
+
+// call sends a request and waits for its answer, so that the steps of a tick take effect in order.
+func (d *driver) call(pr *process, r *request, wire adapter.Request) {
+	r.word, r.name, r.sent = wire.Op, d.p.Clients[pr.client]+"'s "+wire.Op, time.Now()
+	pr.pending[pr.Send(wire)] = r
+	if !r.prompt {
+		d.await(r, d.grace())
+		return
+	}
+	d.await(r, d.deadline.Add(d.lock.hang))
+	switch {
+	case d.err != nil:
+	case r.answer == nil:
+		d.fail(pr.Errorf("did not answer `%s` (line %d) within %v", wire.Op, d.p.Source(r.step.Line).Line, d.lock.hang))
+	case r.answer.At.After(d.deadline):
+		d.overrun("%s took %v and ended more than %v late", r.name, r.answer.At.Sub(r.sent).Round(time.Millisecond), d.clock.tolerance())
+	}
+}
+
+func (d *driver) encode(o *engine.Op, s *engine.Step) adapter.Request {
+	ms := func(n engine.Tick) int64 { return d.clock.length(n).Milliseconds() }
+	r := adapter.Request{Op: o.Verb.String()}
+	if !o.Verb.OfSession() {
+		r.Lock = lockName(d.p, o.Lock)
+	}
+	if o.Verb != engine.Release {
+		r.TTLMS = d.clock.ttl(ttlOf(d.p, s)).Milliseconds()
+	}
+	switch o.Verb {
+	case engine.Connect:
+		r.KeepaliveMS = ms(s.Watchdog)
+	case engine.Acquire:
+		r.Shared, r.TimeoutMS = s.Shared, ms(s.GiveUp)
+		if s.As && !s.InSession {
+			r.Owner = d.p.Owners[s.Owner]
+		}
+		if d.lock.libraryRenews(s) {
+			r.WatchdogMS = ms(s.Watchdog)
+		}
+		if !d.lock.libraryPersists(s) {
+			break
+		}
+		r.Wait, r.RetryMS, r.Tries = s.Wait, ms(s.Retry), int(s.Tries)
+		if until := min(d.world.Trials[o.Trial].Until, d.world.Horizon); until < engine.MaxTick {
+			// The last tick counts, so the timeout reaches a little into it.
+			timeout := ms(max(until-d.now, 0)) + max((d.clock.tick/5).Milliseconds(), 1)
+			if r.TimeoutMS == 0 || timeout < r.TimeoutMS {
+				r.TimeoutMS = timeout
+			}
+		}
+	}
+	return r
+}
