@@ -177,9 +177,12 @@ func (c *Client) read() {
 			c.fail(fmt.Errorf("flooded stderr with more than %d MiB", maxStderr>>20))
 		case <-c.process.done:
 		}
+		// On macOS, a descendant that left the group may still hold the pipe open.
+		<-c.process.done
+		_ = c.stdout.SetReadDeadline(time.Now().Add(2 * time.Second))
 	}()
 	switch err := c.decoder.read(c.stdout, c.deliver); {
-	case err != nil:
+	case err != nil && !errors.Is(err, os.ErrDeadlineExceeded):
 		c.fail(err)
 	case c.process.exitsSoon():
 		c.fail(errors.New(c.process.status))

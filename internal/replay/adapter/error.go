@@ -2,6 +2,7 @@ package adapter
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 	"sync"
 	"unicode"
@@ -90,8 +91,12 @@ func clip(text string, n int) string {
 // excerpt quotes the start of text.
 func excerpt(text string) string {
 	const size = 120
+	more := ""
 	if len(text) > size {
-		return fmt.Sprintf("%#q...", text[:size])
+		text, more = text[:size], "..."
 	}
-	return fmt.Sprintf("%#q", text)
+	if text != printable(text) {
+		return strconv.Quote(text) + more
+	}
+	return "`" + text + "`" + more
 }
