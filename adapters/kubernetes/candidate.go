@@ -30,6 +30,9 @@ type settings struct {
 // configure keeps the elector if it can, because a Lease expires only for an elector that has seen it unchanged for a ttl.
 func (c *candidate) configure(r request) (err error) {
 	s := settings{r.Owner, (r.TTL + 999).duration().Truncate(time.Second), r.Watchdog.duration()}
+	if s.period == 0 {
+		s.period = s.ttl * 2 / 15 // a leader always renews, usually every 2s of 15s
+	}
 	if r.Retry > 0 {
 		s.period = min(s.period, r.Retry.duration()) // the library has one period for both
 	}
@@ -60,8 +63,8 @@ func (c *candidate) configure(r request) (err error) {
 func (c *candidate) acquire(r request) message {
 	c.Lock()
 	defer c.Unlock()
-	if r.TTL == 0 || r.Watchdog == 0 {
-		return unsupported("a leader always has a ttl and renews it: use a watchdog")
+	if r.TTL == 0 {
+		return unsupported("a Lease needs a ttl")
 	}
 	if c.leading.Load() {
 		return outcome("granted")

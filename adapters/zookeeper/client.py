@@ -26,7 +26,7 @@ class Session:
     def __init__(self, hosts: str, ttl: float) -> None:
         self.locks: dict[str, Any] = {}
         self.held: set[str] = set()
-        self.closed = False
+        self.closed = self.expired = False
         self.client = KazooClient(hosts, timeout=ttl)
         self.client.start()
         self.client.add_listener(self.on_state)
@@ -37,6 +37,7 @@ class Session:
             send({"event": "lost", "lock": self.held.pop()})
         # kazoo opens a new session by itself, in which a waiter queues again.
         if state == KazooState.LOST:
+            self.expired = True
             self.locks.clear()
 
     def acquire(self, request: Message) -> bool:
@@ -48,6 +49,7 @@ class Session:
                 return False
         except LockTimeout:
             return False
+        self.expired = False
         self.locks[name] = lock
         self.held.add(name)
         return True
@@ -66,8 +68,9 @@ class Session:
             lock = self.locks.get(name)
             return "yes" if lock and self.client.retry(self.client.exists, f"{lock.path}/{lock.node}") else "no"
         if op == "keepalive":
-            self.client.exists("/")
-            return "renewed"
+            if not self.expired:
+                self.client.retry(self.client.exists, "/")
+            return "lost" if self.expired else "renewed"
         if op == "disconnect":
             self.closed = True
             self.held.clear()
@@ -91,6 +94,7 @@ class Adapter:
                 raise NotImplementedError("a kazoo session always has a ttl and a keepalive")
             if not self.session or self.session.closed:
                 self.session = Session(self.hosts, request["ttl_ms"] / 1000)
+            self.session.expired = False
             return {"outcome": "connected"}
         if not self.session:
             raise NotImplementedError("a ZooKeeper lock needs a session: connect first")
