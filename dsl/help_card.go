@@ -31,7 +31,7 @@ var cardForms = sync.OnceValue(func() map[string]string {
 
 		partText: `"A"`, partJump: "+N | -N", partLose: "empty | wiped", "ttl": "ttl N | none", "on": "on s1..s3",
 		"quorum": "quorum N | answered", "give up": "give up +N", "retry": "retry every K [until T]", "wait": "wait [until T] [every K]",
-		"watchdog": "watchdog every K", "keepalive": "keepalive every K",
+		"tries": "tries N", "watchdog": "watchdog every K", "keepalive": "keepalive every K",
 		"as": `as "id"`, "if": `if checked | valid | value "x"`, partArrives: "arrives T | never [at s3]", partReply: "reply T | lost [from s3]",
 		"for": "for N", "until": "until T",
 
@@ -45,7 +45,7 @@ var cardForms = sync.OnceValue(func() map[string]string {
 var cardMeanings = sync.OnceValue(func() map[string]string {
 	return map[string]string{
 		"quorum": "how many votes make this grant", "wait": "stand in the lock's queue", "watchdog": "renew in the background",
-		"keepalive": "keep the session in the background", partStop: "let it stand still, or stall",
+		"tries": "limit the attempts of a retry", "keepalive": "keep the session in the background", partStop: "let it stand still, or stall",
 		partLose: "what a server has lost: its lease; its token counter too", partFrozen: "the server's clock stands until it is up",
 		"always": "in an explore block: in every member; in some; in none", "resource": "one more resource that a lock protects",
 		"holds": "a client's leases live on a quorum; nobody's do", "believes": "a client believes that it holds the lock; nobody does",

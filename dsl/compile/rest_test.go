@@ -25,7 +25,7 @@ at -1  B acquire ttl 5
 at 3   B pauze for 1
 at 20  C pause for 5
 at 21  C append "C"
-at 22  C read reply 30 ;
+at 22  C read reply 30 ,
 servers 2000
 lock-delay 9223372036854775807 + 1
 

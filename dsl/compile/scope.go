@@ -342,7 +342,7 @@ func maybeNames(s *dsl.Script) []string {
 
 // settingRange gives the smallest and the largest number that a setting may be.
 func settingRange(i int32) (lo, hi int64) {
-	if most := dsl.RuleOfSetting(dsl.SettingNames()[i]).UpTo; most > 0 {
+	if most := dsl.RuleOfSetting(settingNames[i]).UpTo; most > 0 {
 		return 1, most
 	}
 	return 0, int64(MaxTick)
@@ -353,7 +353,7 @@ func settingRange(i int32) (lo, hi int64) {
 func checkSetting(i int32, n int64, millis bool) string {
 	lo, hi := settingRange(i)
 	if n < lo || n > hi {
-		return fmt.Sprintf("%s is %s, but must be from %s to %s", dsl.SettingNames()[i], settingText(i, n, millis), settingText(i, lo, millis), settingText(i, hi, millis))
+		return fmt.Sprintf("%s is %s, but must be from %s to %s", settingNames[i], settingText(i, n, millis), settingText(i, lo, millis), settingText(i, hi, millis))
 	}
 	return ""
 }
@@ -363,7 +363,7 @@ func settingHint(i int32, n int64, millis bool) string {
 	if i == setPermits && n < 1 {
 		return "a lock that one client at a time may have has `permits 1`, the default"
 	}
-	name := dsl.SettingNames()[i]
+	name := settingNames[i]
 	switch lo, hi := settingRange(i); {
 	case n < lo:
 		return fmt.Sprintf("write `%s %s` or more", name, settingText(i, lo, millis))

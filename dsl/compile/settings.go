@@ -12,18 +12,19 @@ import (
 
 // The settings have the first slots, in the order of dsl.SettingNames. These have rules of their own.
 var (
-	numSettings = int32(len(dsl.SettingNames()))
-	setServers  = settingIndex("servers")
-	setQuorum   = settingIndex("quorum")
-	setPermits  = settingIndex("permits")
-	setJudge    = settingIndex("judge")
-	setInitial  = settingIndex("initial")
-	setHorizon  = settingIndex("horizon")
-	setProfile  = settingIndex("profile")
-	setWaiting  = settingIndex("waiting")
+	settingNames = dsl.SettingNames()
+	numSettings  = int32(len(settingNames))
+	setServers   = settingIndex("servers")
+	setQuorum    = settingIndex("quorum")
+	setPermits   = settingIndex("permits")
+	setJudge     = settingIndex("judge")
+	setInitial   = settingIndex("initial")
+	setHorizon   = settingIndex("horizon")
+	setProfile   = settingIndex("profile")
+	setWaiting   = settingIndex("waiting")
 )
 
-func settingIndex(name string) int32 { return int32(slices.Index(dsl.SettingNames(), name)) }
+func settingIndex(name string) int32 { return int32(slices.Index(settingNames, name)) }
 
 // landing says where a setting lands: in the fields of engine.Settings whose tag is its name. A setting that is either a
 // word or a number has a field for each. A tag with a second word marks a flag for that word, which implies "on".

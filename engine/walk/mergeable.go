@@ -8,7 +8,7 @@ import (
 // What snapshots cover. List a feature only once its state is saved and restored.
 var (
 	mergedProgram = feature.Allow[engine.Program]("Settings", "Clients", "Owners", "Texts", "Effects", "Roots", "Steps", "Blocks", "Messages",
-		"ServerIDs", "Lines", "Locks", "Resources", "LockIDs", "Whole", "Holes", "Ties")
+		"ServerIDs", "Lines", "Locks", "Resources", "LockIDs", "Whole", "Millis", "Holes", "Ties")
 	mergedSettings = feature.Allow[engine.Settings]("Servers", "Quorum", "Fencing", "FenceAt", "Leases", "Handback", "Tokens", "Validity",
 		"Margin", "Judge", "LockDelay", "Reentrant", "OwnerCheck", "Permits", "Initial", "Waiting", "QueueGrace", "Horizon")
 	mergedSteps = feature.Steps{

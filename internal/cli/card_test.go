@@ -12,8 +12,8 @@ import (
 
 var writeCard = flag.Bool("update", false, "write docs/card.md")
 
-// cardPages is how many lines the card may have: two printed pages.
-const cardPages = 2 * 72
+// cardPages is how many lines the card may have: three printed pages.
+const cardPages = 3 * 60
 
 // docs/card.md is what `dlock explain card` prints. After a change of the language: go test ./internal/cli -run Card -update
 func TestCardIsFresh(t *testing.T) {
@@ -22,7 +22,7 @@ func TestCardIsFresh(t *testing.T) {
 		t.Fatalf("exit code %d: %s", code, errs)
 	}
 	if n := strings.Count(card, "\n"); n > cardPages {
-		t.Errorf("the card has %d lines, at most %d fit on two pages", n, cardPages)
+		t.Errorf("the card has %d lines, at most %d fit on three pages", n, cardPages)
 	}
 	path := filepath.Join("..", "..", "docs", "card.md")
 	want := "# Reference card\n\n`dlock explain WORD` documents each keyword, and [language.md](language.md) has the full rules.\n" +

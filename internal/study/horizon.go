@@ -1,6 +1,8 @@
 package study
 
 import (
+	"cmp"
+
 	"dlock/audit"
 	"dlock/dsl/compile"
 	"dlock/engine"
@@ -12,8 +14,10 @@ import (
 func cutoff(b *compile.Binder, covered bool, rec *engine.Record, rep *audit.Report) *rerun.Cutoff {
 	switch {
 	case b.SetsHorizon():
-		return rerun.CheckHorizon(rec, rep, b.LastClaimTick())
-	case covered, rec.Limit != engine.NoLimit:
+		return cmp.Or(rerun.CheckHorizon(rec, rep, b.LastClaimTick()), rerun.LateGrant(rec))
+	case covered:
+		return rerun.LateGrant(rec)
+	case rec.Limit != engine.NoLimit:
 		return nil
 	}
 	return &rerun.Cutoff{At: rec.Program.Settings.Horizon}

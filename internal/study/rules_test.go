@@ -46,6 +46,12 @@ func TestRulesOfTheLanguage(t *testing.T) {
 	eachSchedule(t, "rules", func(t *testing.T, _ string, file *study.File) {
 		t.Helper()
 		for _, it := range file.Items {
+			if it.Run == nil {
+				if file.Failed() || file.Inconclusive() {
+					t.Error("a claim of a sweep or a family does not hold")
+				}
+				continue
+			}
 			if len(it.Run.Claims) == 0 {
 				t.Errorf("run %q claims nothing", it.Run.Name)
 			}

@@ -38,6 +38,8 @@ func change(v, other reflect.Value) {
 		v.SetInt(v.Int() ^ 1)
 	case v.CanUint():
 		v.SetUint(v.Uint() ^ 1)
+	case v.Kind() == reflect.Struct:
+		change(v.Field(0), other.Field(0))
 	case v.Kind() == reflect.Bool:
 		v.SetBool(!v.Bool())
 	case v.Kind() == reflect.String:
@@ -63,7 +65,7 @@ func TestEveryFieldIsRecorded(t *testing.T) {
 		"At", "Last", "Blocks", "Hole", // they decide which events there are, and when
 	)
 	requireFields(t, func(r *engine.Record) []engine.Message { return r.Program.Messages }, encodedEvents)
-	requireFields(t, func(r *engine.Record) []engine.Event { return r.Events }, encodedEvents, "Line")
+	requireFields(t, func(r *engine.Record) []engine.Event { return r.Events }, encodedEvents, "Line", "lock") // Record.NameOf reads lock
 	requireFields(t, func(r *engine.Record) []engine.Settings { return []engine.Settings{r.Program.Settings} },
 		func(_ *engine.Record, s *engine.Settings) any {
 			return programSetup(&engine.Program{Settings: *s}, true)

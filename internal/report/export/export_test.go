@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"context"
 	"encoding/json"
-	"fmt"
 	"io"
 	"io/fs"
 	"maps"
@@ -213,7 +212,7 @@ func TestRecordingsHaveAMarkerForEachTick(t *testing.T) {
 		lines, _ := teller.Story(run.MaxLines)
 		for i := range lines {
 			if i == 0 || lines[i].From != lines[i-1].From {
-				want = append(want, fmt.Sprintf("tick %d", lines[i].From))
+				want = append(want, teller.Instant(lines[i].From))
 			}
 		}
 		if want = append(want, "the end"); strings.Join(marks, ",") != strings.Join(want, ",") {

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"io"
+	"slices"
 	"strings"
 )
 
@@ -114,7 +115,11 @@ func (t *printer) line(before string, spans []Span) {
 
 // wrapped prints a text as wide as the page; its first line has something else before it than the next ones.
 func (t *printer) wrapped(first, next string, spans []Span) {
-	for i, line := range wrap(spans, t.width-Width(first)) {
+	lines, room := wrap(spans, t.width-Width(first)), t.width-Width(next)
+	if len(next) > len(first) && slices.ContainsFunc(lines[1:], func(line []Span) bool { return Width(Cell(line).String()) > room }) {
+		lines = wrap(spans, room)
+	}
+	for i, line := range lines {
 		if i == 0 {
 			t.line(first, line)
 		} else {

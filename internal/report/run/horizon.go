@@ -11,6 +11,9 @@ func Cutoff(c *rerun.Cutoff, clients []string, u words.Unit) string {
 		return ""
 	}
 	cuts := "`horizon " + u.Tick(c.At) + "` cuts this run short"
+	if g := c.Late; g != nil {
+		return cuts + ": " + clients[g.Client] + " is granted the lock at " + u.Tick(g.Heard.Tick) + ", after renewals stopped there. End its retries with `until`."
+	}
 	if c.Longer == 0 {
 		return cuts + ", and what would follow is not known: it takes more retries or renewals than one run may have. Use longer periods or fewer servers."
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"dlock/engine"
@@ -49,7 +50,7 @@ func formOf(h *Happening) lineForm {
 	return f
 }
 
-var leadingDuration = regexp.MustCompile(`^(\d+(\.\d+)?(ms|s|m|h))+`)
+var leadingDuration = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^(\d+(\.\d+)?(ms|s|m|h))+`) })
 
 // leadingNumber parses the integer or the duration at the start of s, and returns its length in bytes too.
 func leadingNumber(s string) (number int64, n int, err error) {
@@ -57,7 +58,7 @@ func leadingNumber(s string) (number int64, n int, err error) {
 	if n == 0 {
 		return 0, 0, strconv.ErrSyntax
 	}
-	if text := leadingDuration.FindString(s); text != "" {
+	if text := leadingDuration().FindString(s); text != "" {
 		d, err := time.ParseDuration(text)
 		return d.Milliseconds(), len(text), err
 	}

@@ -5,6 +5,7 @@ package feature
 import (
 	"reflect"
 	"slices"
+	"sync"
 
 	"dlock/engine"
 )
@@ -16,23 +17,26 @@ type Name string
 const WhenTaken Name = "when taken"
 
 // Fields is an allow list for the fields of the struct T.
-type Fields[T any] struct{ unlisted []reflect.StructField }
+type Fields[T any] struct{ unlisted func() []reflect.StructField }
 
-// Allow returns the list of the named fields. It panics if T lacks one.
+// Allow returns the list of the named fields. Its first use panics if T lacks one; nothing is computed at start-up.
 func Allow[T any](names ...Name) Fields[T] {
-	t := reflect.TypeFor[T]()
+	return Fields[T]{sync.OnceValue(func() []reflect.StructField { return unlisted(reflect.TypeFor[T](), names) })}
+}
+
+func unlisted(t reflect.Type, names []Name) []reflect.StructField {
 	rest := slices.DeleteFunc(reflect.VisibleFields(t), func(f reflect.StructField) bool { return slices.Contains(names, Name(f.Name)) })
 	if len(rest)+len(names) != t.NumField() {
 		panic("feature: unknown or repeated field of " + t.String())
 	}
-	return Fields[T]{rest}
+	return rest
 }
 
 // Unsupported returns the first unlisted field that v uses, or "".
 func (a Fields[T]) Unsupported(v *T) Name {
-	value := reflect.ValueOf(v).Elem()
-	for i := range a.unlisted {
-		if f := &a.unlisted[i]; used(value.Field(f.Index[0])) {
+	value, fields := reflect.ValueOf(v).Elem(), a.unlisted()
+	for i := range fields {
+		if f := &fields[i]; used(value.Field(f.Index[0])) {
 			return Name(f.Name)
 		}
 	}

@@ -61,9 +61,10 @@ func rounds(p *engine.Program) bool {
 	return slices.ContainsFunc(p.Steps, func(s engine.Step) bool { return s.ClockRate.Ticks != 0 })
 }
 
-// actsAtHorizon reports whether a `when denied` block ran because the horizon ended a retry. Such a block moves with the horizon.
+// actsAtHorizon reports whether a `when denied` block ran because the horizon ended a retry. Such a block moves with the horizon,
+// and so does a late grant, which the verdict names.
 func actsAtHorizon(rec *engine.Record) bool {
-	return slices.ContainsFunc(rec.Trials, func(t engine.Trial) bool {
+	return rerun.LateGrant(rec) != nil || slices.ContainsFunc(rec.Trials, func(t engine.Trial) bool {
 		s := rec.Program.Steps[t.Step]
 		return t.End == engine.TrialHorizon &&
 			slices.ContainsFunc(rec.Program.Blocks[s.Blocks.Lo:s.Blocks.Hi], func(b engine.Block) bool { return b.On&(1<<engine.Denied) != 0 })

@@ -12,6 +12,9 @@ type Cutoff struct {
 	// Longer is the horizon that was tried instead. It is 0 if the story does not end within the engine's limits.
 	Longer engine.Tick
 
+	// Late is set, and Longer is 0, if no horizon would help: see LateGrant.
+	Late *engine.Grant
+
 	// The rest is what differs with Longer.
 	Event    *engine.Event // the first outcome that the cut run lacks
 	Final    bool          // a final value
@@ -76,6 +79,23 @@ func firstNewOutcome(cut, long *engine.Record) *engine.Event {
 	for _, e := range long.Events {
 		if (had[e.Step]|routine)&(1<<e.Outcome) == 0 && (!e.Background || e.Outcome == engine.Lost) {
 			return &e
+		}
+	}
+	return nil
+}
+
+// LateGrant returns the Cutoff for a lock that is granted after the horizon has stopped another client's renewals: to a slow request, or
+// in a `when denied` block. Such a grant moves with the horizon. It returns nil if there is none.
+func LateGrant(rec *engine.Record) *Cutoff {
+	h := rec.Program.Settings.Horizon
+	if len(rec.Grants) == 0 || rec.Grants[len(rec.Grants)-1].Heard.Tick <= h {
+		return nil
+	}
+	late := rec.Grants[len(rec.Grants)-1]
+	for i := range rec.Events {
+		e := &rec.Events[i]
+		if e.Background && e.Outcome == engine.Renewed && e.Client != late.Client && e.Sent+rec.Program.Steps[e.Step].Watchdog > h {
+			return &Cutoff{At: h, Late: &late}
 		}
 	}
 	return nil

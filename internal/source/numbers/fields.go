@@ -1,6 +1,8 @@
 package numbers
 
 import (
+	"sync"
+
 	"dlock/dsl"
 	"dlock/engine"
 	"dlock/internal/source/stepfield"
@@ -45,7 +47,8 @@ type field struct {
 }
 
 // fields is this package's view of the table in stepfield.
-var fields = func() (all [numKinds]field) {
+var fields = sync.OnceValue(func() []field {
+	all := make([]field, numKinds)
 	for k := range numKinds {
 		if all[k].measure = k.Field().Measure; !k.OfMessage() {
 			all[k].value = k.Get
@@ -56,7 +59,7 @@ var fields = func() (all [numKinds]field) {
 		}
 	}
 	return all
-}()
+})
 
 type slot struct {
 	expr *dsl.Expr

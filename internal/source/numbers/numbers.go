@@ -20,7 +20,7 @@ type Place struct {
 }
 
 // Absolute tells whether the number is a tick of the run.
-func (p *Place) Absolute() bool { return fields[p.Kind].measure == instant && !p.Plus }
+func (p *Place) Absolute() bool { return fields()[p.Kind].measure == instant && !p.Plus }
 
 // Of lists the numbers of steps and of what hangs on them, in the order of the file.
 func Of(steps []*dsl.Step) []Place {
@@ -34,10 +34,10 @@ func Of(steps []*dsl.Step) []Place {
 func step(s *dsl.Step) []Place {
 	var all []Place
 	for k := range numKinds {
-		if fields[k].slot == nil {
+		if fields()[k].slot == nil {
 			continue
 		}
-		if at := fields[k].slot(s); at.filled() {
+		if at := fields()[k].slot(s); at.filled() {
 			all = append(all, Place{Kind: k, Step: s, Expr: at.expr, Plus: at.plus})
 		}
 	}
@@ -114,7 +114,7 @@ func Refs(e dsl.Expr, f func(*dsl.Ref)) {
 
 // Value gives what the number is in the step and the messages that the line was compiled to.
 func (p *Place) Value(s *engine.Step, messages []engine.Message) engine.Tick {
-	if value := fields[p.Kind].value; value != nil {
+	if value := fields()[p.Kind].value; value != nil {
 		return value(s)
 	}
 	return messages[int(s.Messages.Lo)+p.Message].At

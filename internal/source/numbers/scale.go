@@ -20,7 +20,7 @@ func times(p *engine.Program) []engine.Tick {
 	}
 	for i := range p.Steps {
 		for k := range numKinds {
-			if value := fields[k].value; value != nil && k.IsTime() {
+			if value := fields()[k].value; value != nil && k.IsTime() {
 				if t := value(&p.Steps[i]); t > 0 || k == Jump { // any other negative value marks an unused field
 					add(t)
 				}

@@ -64,7 +64,7 @@ var All = []Profile{
 	{
 		Name: "postgres", Title: "session-level advisory locks of PostgreSQL",
 		Source:   "PostgreSQL 15: pg_advisory_lock, deadlock_timeout",
-		Omits:    "transaction-level locks; connection pools; TCP keepalives, so a dead host (`cut`, then `crash`) keeps its locks for ever",
+		Omits:    "transaction-level locks; connection pools; the reordering of waiters by the deadlock check; TCP keepalives, so a dead host (`cut`, then `crash`) keeps its locks for ever",
 		Rules:    "servers 1\nreentrant counted\nwaiting queue\nupgrade on\ncrash-closes on\nrestart-leases dropped\n",
 		Times:    "deadlock-check 1s\n",
 		Unitless: "deadlock-check on\n",

@@ -20,7 +20,7 @@ at 3 A check a
 every 2 from 3 to 9 A read b
 at 4 A append "a\"\n" to a if checked guard version guard lock guard before +3 arrives +2
 at 4 A write "é" to b if valid
-at 4 A do "mail" to a guard once
+at 4 A do "mail" to a unless value "done" guard once
 at 5 A notice a
 at 5 A assume a
 at 5 A watchdog stop a

@@ -13,6 +13,7 @@ import (
 	"dlock/dsl"
 	"dlock/internal/analysis/margin"
 	"dlock/internal/report/page"
+	"dlock/internal/report/words"
 	"dlock/internal/testutil/effort"
 	"dlock/internal/testutil/randprog"
 	"dlock/internal/testutil/randtext"
@@ -84,7 +85,7 @@ func TestMarginOfThePause(t *testing.T) {
 		v := &f.Runs[0].Verdicts[i]
 		if v.Subject == margin.OfLaw && v.Law == audit.StaleWrite {
 			const want = "2 ticks: with stall 12 (now 14) A's write at 16 would no longer be stale"
-			if got := marginSays(v, &v.Flips[0]); got != want {
+			if got := marginSays(words.Unit{}, v, &v.Flips[0]); got != want {
 				t.Errorf("got %q, want %q", got, want)
 			}
 			return
