@@ -106,6 +106,7 @@ func (c *checker) settings() {
 		for i, v := range compile.SettingsOf(set) {
 			switch v.Name {
 			case "initial", "horizon", "waiting", "fence-at", profile.Setting:
+			case "validity": // it states what is expected of the library, and the replay shows whether it does that
 			case "fencing":
 				c.refuse(set.Fencing != engine.FencingOff && !c.Tokens, v.Name, "this lock has no fencing tokens")
 			case "servers":

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"sync"
-	"time"
 
 	"dlock/engine"
 	"dlock/internal/replay/adapter"
@@ -120,60 +119,6 @@ func (d *driver) forward(pr *process) {
 		case <-d.done:
 			return
 		}
-	}
-}
-
-const warmUpTTL = 20 * time.Second
-
-// warmUp opens connections and loads scripts, so that a fault hits the request that the schedule means.
-func (d *driver) warmUp(ctx context.Context, pr *process, lock string) error {
-	ops := []string{"acquire"}
-	for _, op := range []string{"renew", "check"} {
-		if d.lock.info.Has(op) && (op == "check" || len(d.p.Sessions) == 0) {
-			ops = append(ops, op)
-		}
-	}
-	ops = append(ops, "release")
-	if len(d.p.Sessions) > 0 {
-		ops = slices.Concat([]string{"connect"}, ops, []string{"disconnect"})
-	}
-	expires := slices.ContainsFunc(d.p.Steps, func(s engine.Step) bool { return ttlOf(d.p, &s) > 0 })
-	held := slices.ContainsFunc(d.p.Steps, func(s engine.Step) bool { return hasTTL(&s) })
-	if !held {
-		return nil
-	}
-	for i, op := range ops {
-		r := adapter.Request{Op: op}
-		if op != "connect" && op != "disconnect" {
-			if r.Lock = lock; !held {
-				continue
-			}
-		}
-		if expires && (i == 0 || op == "renew") {
-			r.TTLMS = d.clock.roundTTL(warmUpTTL).Milliseconds()
-		}
-		m, err := d.insist(ctx, pr, r)
-		if err != nil || m.Outcome == "unsupported" && i == 0 { // the schedule's own request will name the line
-			return err
-		}
-		if op == "acquire" {
-			held = m.Outcome == "granted"
-		}
-	}
-	return nil
-}
-
-// insist repeats a connect or an acquire that fails. A client that cannot reach a healthy server would pass every safety claim.
-func (d *driver) insist(ctx context.Context, pr *process, r adapter.Request) (adapter.Message, error) {
-	for try := 1; ; try++ {
-		m, err := pr.Call(ctx, r, 2*d.lock.hang)
-		if err != nil || m.Outcome != "unknown" || r.Op != "connect" && r.Op != "acquire" {
-			return m, err
-		}
-		if try == maxTries {
-			return m, pr.Errorf("could not %s during the warm-up: %s", r.Op, m.Detail)
-		}
-		time.Sleep(defaultTick)
 	}
 }
 

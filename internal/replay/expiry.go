@@ -23,20 +23,28 @@ type lease struct {
 // expiryMargin covers servers that count in whole milliseconds.
 const expiryMargin = 2 * time.Millisecond
 
-func (d *driver) trackLease(m *message, outcome engine.Outcome) {
-	r := m.request
-	key := holding{m.from, r.op.Lock}
-	if r.op.Verb.OfSession() {
-		key.lock = engine.None
+func holdingOf(pr *process, o *engine.Op) holding {
+	if o.Verb.OfSession() {
+		return holding{pr, engine.None}
 	}
+	return holding{pr, o.Lock}
+}
+
+func (d *driver) trackLease(m *message, outcome engine.Outcome) {
 	switch outcome {
 	case engine.Released:
-		delete(d.leases, key)
+		delete(d.leases, holdingOf(m.from, &m.request.op))
 	case engine.Granted, engine.Renewed, engine.Connected:
-		delete(d.leases, key)
-		if ttl := ttlOf(d.p, r.step); ttl > 0 {
-			d.leases[key] = lease{d.now + ttl, m.At.Add(d.clock.ttl(ttl) + expiryMargin)}
-		}
+		d.startLease(m.from, m.request, m.At)
+	}
+}
+
+// startLease notes the lease that a request had got by some time.
+func (d *driver) startLease(pr *process, r *request, by time.Time) {
+	key := holdingOf(pr, &r.op)
+	delete(d.leases, key)
+	if ttl := ttlOf(d.p, r.step); ttl > 0 {
+		d.leases[key] = lease{d.now + ttl, by.Add(d.clock.ttl(ttl) + expiryMargin)}
 	}
 }
 

@@ -68,6 +68,9 @@ func (d *driver) send(o *engine.Op) {
 		}
 	}
 	d.call(pr, r, d.encode(o, s))
+	if r.answer == nil && s.Messages.Len() > 0 { // the lease may be running while its reply is delayed
+		d.startLease(pr, r, time.Now())
+	}
 }
 
 // mayQueue reports whether an acquire is allowed to wait, and has somebody to wait for.
