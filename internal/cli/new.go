@@ -51,13 +51,14 @@ expect at 2 A holds
 `
 
 func (a *app) newCommand() *cobra.Command {
-	var from string
+	var from, language string
 	cmd := &cobra.Command{
 		Use:   "new NAME",
-		Short: "Write a first schedule with comments",
-		Long:  "It writes NAME.dlk, and makes the folder of NAME if there is none. A file that exists is never changed.",
+		Short: "Write a first schedule, or an adapter for a real lock",
+		Long:  "It writes NAME.dlk, and makes the folder of NAME if there is none. With --adapter it writes a working adapter for --on into the folder NAME. A file that exists is never changed.",
 		Example: `  dlock new mine
-  dlock new my-pause --from pause`,
+  dlock new my-pause --from pause
+  dlock new my-lock --adapter python`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 || args[0] == "" || args[0] == stdinName {
@@ -66,6 +67,12 @@ func (a *app) newCommand() *cobra.Command {
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if cmd.Flags().Changed("adapter") {
+				if cmd.Flags().Changed("from") {
+					return errors.New("--adapter and --from cannot be used together")
+				}
+				return a.newAdapter(args[0], language)
+			}
 			text := []byte(starter)
 			if cmd.Flags().Changed("from") {
 				e, err := exampleNamed(from)
@@ -96,6 +103,8 @@ func (a *app) newCommand() *cobra.Command {
 	}
 	cmd.Flags().StringVar(&from, "from", "", "start from the example `NAME`; `dlock examples` lists them")
 	register(cmd, "from", completeExamples)
+	cmd.Flags().StringVar(&language, "adapter", "", "write an adapter in `LANGUAGE`: go, python or node")
+	register(cmd, "adapter", cobra.FixedCompletions(adapterLanguages, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
 }
 
