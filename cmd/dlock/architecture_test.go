@@ -3,6 +3,7 @@ package main
 import (
 	"io/fs"
 	"os"
+	"os/exec"
 	"regexp"
 	"strings"
 	"testing"
@@ -30,6 +31,23 @@ func TestArchitectureMatchesTheTree(t *testing.T) {
 	for _, path := range paths.FindAllString(string(doc), -1) {
 		if _, err := fs.Stat(root, path); err != nil {
 			t.Error(err)
+		}
+	}
+}
+
+// A schedule in an editor, a browser or a Go test must not be able to start an adapter.
+func TestOnlyTheCommandLineImportsReplay(t *testing.T) {
+	list := exec.CommandContext(t.Context(), "go", "list", "-e", "-f", "{{.ImportPath}} {{.Deps}}", "./...")
+	list.Dir = "../.."
+	out, err := list.Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	allowed := regexp.MustCompile(`^dlock/(cmd/dlock(-man)?|internal/cli|internal/replay(/.*)?)$`)
+	for line := range strings.Lines(string(out)) {
+		name, deps, _ := strings.Cut(line, " ")
+		if strings.Contains(deps, "dlock/internal/replay") && !allowed.MatchString(name) {
+			t.Errorf("%s depends on internal/replay", name)
 		}
 	}
 }
