@@ -60,6 +60,8 @@ func (d *driver) date(m *message) engine.Tick {
 		return d.dateInRealTime(m)
 	case m.request != nil && m.request.prompt:
 		return d.now
+	case m.request != nil && !d.mayQueue(m.request) && m.At.Sub(m.request.sent) < d.clock.tick/3: // it did not block, but was sent late
+		return d.now
 	}
 	return max(d.now, d.clock.tickOf(m.At))
 }
@@ -78,7 +80,10 @@ func (d *driver) examine(m *message) {
 		}
 	case m.Outcome == "granted" && d.lock.Tokens && m.Token == 0:
 		d.fail(m.from.Errorf("has the capability `tokens`, but granted a lock without a token"))
-	case r.overtaken && m.tick == r.op.Sent.Tick && !d.mayQueue(r) && r.step.Messages.Len() == 0 && !d.cutOff(m.from.client):
+	case r.prompt, r.hindered:
+	case m.tick > r.op.Sent.Tick && m.At.Sub(r.sent) < d.clock.tick:
+		d.doubt("%s took %v", r.name, m.At.Sub(r.sent).Round(time.Millisecond))
+	case r.overtaken && m.tick == r.op.Sent.Tick:
 		d.doubt("%s was overtaken by a later step", r.name)
 	}
 }

@@ -16,6 +16,7 @@ type request struct {
 	step      *engine.Step
 	sent      time.Time
 	prompt    bool // it has no reason to block
+	hindered  bool // it has a reason now, and not just an earlier fault
 	overtaken bool // a later request of its tick was sent before its answer came
 	answer    *adapter.Message
 }
@@ -61,7 +62,8 @@ func (d *driver) send(o *engine.Op) {
 	}
 	d.awaitExpiries()
 	d.letGo(pr, o)
-	r.prompt = !pr.disturbed && len(pr.pending) == 0 && !d.mayQueue(r)
+	r.hindered = len(pr.pending) > 0 || d.mayQueue(r) || s.Messages.Len() > 0 || d.cutOff(o.Client)
+	r.prompt = !pr.disturbed && !r.hindered
 	for _, other := range d.clients {
 		for _, earlier := range other.pending {
 			earlier.overtaken = earlier.overtaken || earlier.op.Sent.Tick == d.now && other != pr
