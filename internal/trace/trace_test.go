@@ -42,7 +42,8 @@ func ofRecord(rec *engine.Record) *Trace {
 }
 
 func randomProgram(seed uint64) *engine.Program {
-	extra := []randprog.Features{0, randprog.Locks, randprog.Effects | randprog.Walked, randprog.Sessions, randprog.Shares, randprog.Queues}
+	extra := []randprog.Features{0, randprog.Locks, randprog.Effects | randprog.Walked, randprog.Sessions, randprog.Shares, randprog.Queues,
+		randprog.Policies | randprog.Queues}
 	return randprog.New(seed, randprog.All|extra[seed%uint64(len(extra))])
 }
 
