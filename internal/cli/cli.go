@@ -59,7 +59,8 @@ type app struct {
 	version  bool   // --version
 	full     bool   // --full
 	told     told
-	faults   []*study.File // scripts that have diagnostics, with these; whoever prints JSON takes them
+	faults   []*study.File   // scripts that have diagnostics, with these; whoever prints JSON takes them
+	refusals []*study.NotRun // those that were reported
 
 	attention attention
 	stays     bool // the command goes on until an interrupt, which is then no fault

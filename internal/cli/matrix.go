@@ -11,6 +11,7 @@ import (
 
 func (a *app) matrixCommand() *cobra.Command {
 	var over, with []string
+	var on realFlags
 	var causes bool
 	var format string
 	cmd := &cobra.Command{
@@ -21,11 +22,19 @@ for each configuration, the runs that keep every law of safety.
 
 Several --over give every combination. Each --with adds one configuration: as-is, or settings (fencing=on,fence-at=read). There,
 guard=version and guard=lock make the resource check every write. Runs with the same results share a row. Without a FILE, the
-command takes the folder scenarios, or else this folder. --causes prints where the fault lies, and what undoes it.`,
+command takes the folder scenarios, or else this folder. --causes prints where the fault lies, and what undoes it.
+
+Each --on DIR, in place of these flags, adds a column for a real lock. A cell then says whether the claims of a file hold on it.`,
 		Example: `  dlock matrix scenarios --over fencing=off,on,strict
   dlock matrix scenarios --causes --with as-is --with fencing=on --with guard=version`,
 		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				args = defaultDir()
+			}
+			if on.given() {
+				return a.matrixOn(cmd.Context(), args, &on, format)
+			}
 			if len(over) == 0 && len(with) == 0 {
 				return fmt.Errorf("dlock matrix needs --over or --with, as in %s", usageHint(cmd))
 			}
@@ -33,9 +42,6 @@ command takes the folder scenarios, or else this folder. --causes prints where t
 			columns, err := matrix.Columns(over, with)
 			if err != nil {
 				return err
-			}
-			if len(args) == 0 {
-				args = defaultDir()
 			}
 			found, err := a.someInputs(args)
 			if err != nil {
@@ -70,5 +76,6 @@ command takes the folder scenarios, or else this folder. --causes prints where t
 	cmd.Flags().BoolVar(&causes, "causes", false, "show where the fault is in the first configuration, and which of the others prevent the harm")
 	completeSet(cmd, "over")
 	addFormat(cmd, &format, "text", "markdown")
+	on.register(cmd, "over", "with", "causes")
 	return cmd
 }

@@ -23,6 +23,7 @@ import (
 
 func (a *app) reportCommand() *cobra.Command {
 	var over overrides
+	var on realFlags
 	var out string
 	var ask, force bool
 	cmd := &cobra.Command{
@@ -52,7 +53,7 @@ searched for that, as by dlock explore.`,
 			if err := checkOutput(out, inputNames(found), force); err != nil {
 				return err
 			}
-			return a.report(cmd.Context(), found, over.list, ask, out)
+			return a.report(cmd.Context(), found, over.list, &on, ask, out)
 		},
 	}
 	over.register(cmd)
@@ -60,11 +61,46 @@ searched for that, as by dlock explore.`,
 	cmd.Flags().BoolVar(&ask, "ask", false, "ask what will happen before it is shown")
 	a.addFull(cmd)
 	addForce(cmd, &force)
+	on.register(cmd)
 	return cmd
 }
 
-func (a *app) report(ctx context.Context, found []input, over []compile.Override, ask bool, out string) error {
+func (a *app) report(ctx context.Context, found []input, over []compile.Override, on *realFlags, ask bool, out string) error {
 	var all []web.File
+	add := func(s *source, file *study.File) {
+		var text strings.Builder
+		if err := report.HTML(&text, file, words.Options{Full: a.full}); err != nil {
+			a.fail(err)
+			return
+		}
+		steps := show.Of(file, s.text)
+		for _, q := range steps.Unasked() {
+			fmt.Fprintf(a.err, "%s:%d:%d: the page does not ask this: no step of %s with a choice of answers begins at that %s; `dlock run` shows the steps\n",
+				display.Path(s.name), q.Span.Start.Line, q.Span.Start.Col, q.Client, words.UnitNamed(steps.Unit).TimeWord())
+		}
+		all = append(all, web.File{Show: steps, Transcript: text.String()})
+	}
+	var err error
+	if on.given() {
+		err = a.replayFiles(ctx, found, over, "", on, add)
+	} else {
+		err = a.simulateFiles(ctx, found, over, add)
+	}
+	if err != nil {
+		return err
+	}
+	if len(all) == 0 {
+		return errors.New("there is nothing to report")
+	}
+	var b bytes.Buffer
+	if err := web.Report(&b, all, ask); err != nil {
+		return err
+	}
+	return a.output(out, b.Bytes())
+}
+
+// simulateFiles hands the results of files to add, with all that a page needs.
+func (a *app) simulateFiles(ctx context.Context, found []input, over []compile.Override, add func(*source, *study.File)) error {
 	for _, in := range found {
 		s := a.script(in.name)
 		if s == nil {
@@ -79,25 +115,9 @@ func (a *app) report(ctx context.Context, found []input, over []compile.Override
 			continue
 		}
 		a.judge(s.name, file, false)
-		var text strings.Builder
-		if err := report.HTML(&text, file, words.Options{Full: a.full}); err != nil {
-			return err
-		}
-		steps := show.Of(file, s.text)
-		for _, q := range steps.Unasked() {
-			fmt.Fprintf(a.err, "%s:%d:%d: the page does not ask this: no step of %s with a choice of answers begins at that %s; `dlock run` shows the steps\n",
-				display.Path(s.name), q.Span.Start.Line, q.Span.Start.Col, q.Client, words.UnitNamed(steps.Unit).TimeWord())
-		}
-		all = append(all, web.File{Show: steps, Transcript: text.String()})
+		add(s, file)
 	}
-	if len(all) == 0 {
-		return errors.New("there is nothing to report")
-	}
-	var b bytes.Buffer
-	if err := web.Report(&b, all, ask); err != nil {
-		return err
-	}
-	return a.output(out, b.Bytes())
+	return nil
 }
 
 // onlyMaps tells whether a file has no run of its own, so that a page without maps would show nothing.

@@ -18,6 +18,7 @@ import (
 
 func (a *app) runCommand() *cobra.Command {
 	var over overrides
+	var on realFlags
 	var run, format string
 	var quiet, strict, withSource bool
 	cmd := &cobra.Command{
@@ -26,7 +27,9 @@ func (a *app) runCommand() *cobra.Command {
 		Long: `It runs every run and every sweep of the files. A claim of the file is not checked where a flag sets a value: the claim
 was made about other values. Flags that choose one of a sweep's own cells run that cell, and check its claims. An explore block runs only if --set gives every open value; otherwise use dlock explore.
 
-Exit code 1 if a claim fails or cannot fail, 3 if a limit was reached. A run without claims ends with 0, even if it
+With --on DIR, the runs are replayed on a real lock through the adapter in DIR, and judged by what the clients see.
+
+Exit code 1 if a claim fails or cannot fail, 3 if a limit was reached or a replay is inconclusive. A run without claims ends with 0, even if it
 breaks a law, unless --strict.`,
 		Example: `  dlock run scenarios/pause.dlk
   dlock run scenarios/pause.dlk --run fenced
@@ -49,6 +52,10 @@ breaks a law, unless --strict.`,
 				return errors.New("--source is for the transcript of one file, as text")
 			}
 			p := a.printer(format, quiet)
+			if on.given() {
+				on.Strict = strict
+				return a.runOn(cmd.Context(), found, over.list, run, p, &on)
+			}
 			p.source = withSource
 			return a.run(cmd.Context(), found, over.list, run, p, strict)
 		},
@@ -61,6 +68,7 @@ breaks a law, unless --strict.`,
 	cmd.Flags().BoolVar(&strict, "strict", false, "exit code 1 also if a run breaks a law of safety")
 	cmd.Flags().BoolVar(&withSource, "source", false, "print the schedule below the transcript, so that dlock verify can check it")
 	completeRuns(cmd)
+	on.register(cmd, "source")
 	a.addWatch(cmd)
 	return cmd
 }

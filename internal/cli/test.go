@@ -27,6 +27,7 @@ type testFlags struct {
 	run, format, shard             string
 	jobs                           int
 	dir                            string
+	on                             realFlags
 	reportFlags
 }
 
@@ -54,6 +55,8 @@ A golden with the wording of an older dlock passes if the results agree.
 
 A Markdown file is a document whose examples are tested: a block marked "dlk NAME" is a file, and a block marked "console" shows
 commands with what they print.
+
+With --on DIR, the claims are checked on a real lock through the adapter in DIR, and goldens are left alone.
 
 Exit code 1 if a claim fails or cannot fail, if a golden differs or is missing, if a golden has no script, or if there is
 nothing to test.`,
@@ -99,11 +102,12 @@ nothing to test.`,
 	flags.BoolVar(&f.claimsOnly, "claims-only", false, "check the claims and ignore goldens")
 	flags.BoolVar(&f.failFast, "fail-fast", false, "stop at the first script that fails")
 	flags.StringVar(&f.run, "run", "", "only scripts with a file name or a run that matches this `REGEXP`")
-	flags.IntVar(&f.jobs, "jobs", 0, "how many scripts run at once; 0 means one for each core")
+	flags.IntVar(&f.jobs, "jobs", 0, "how many scripts run at once; 0 means one for each core, or two replays with --on")
 	flags.StringVar(&f.dir, "golden", "", "the goldens are in the folder `DIR`")
 	flags.StringVar(&f.shard, "shard", "", "test only part I of N, as in 2/5: `I/N`")
 	f.register(cmd)
 	addFormat(cmd, &f.format, "text", "json")
+	f.on.register(cmd, "update", "prune", "force", "golden", "site")
 	a.addWatch(cmd)
 	return cmd
 }
@@ -122,6 +126,9 @@ func (a *app) testEverything(ctx context.Context, scripts, documents []string, f
 		if err := a.documentUsage(f); err != nil {
 			return err
 		}
+	}
+	if f.on.given() {
+		return a.testOn(ctx, scripts, f, all)
 	}
 	if len(scripts) > 0 {
 		if err := a.test(ctx, scripts, f, all); err != nil || len(documents) == 0 {
@@ -338,7 +345,7 @@ func (t *tests) told() []report.Tested {
 	files := make([]report.Tested, len(all))
 	for i, v := range all {
 		files[i] = v.Tested
-		files[i].OK = v.Outcome == scripttest.Holds
+		files[i].OK = v.Outcome == scripttest.Holds && !v.Skipped
 	}
 	return files
 }
@@ -350,6 +357,10 @@ func (t *tests) totals() report.TestTotals {
 		if v.Outcome != scripttest.Holds {
 			totals.Failed++
 		}
+		if v.Skipped {
+			totals.Skipped++
+		}
+		totals.NotJudged += v.Unjudged
 		totals.Runs, totals.Claims = totals.Runs+v.Blocks, totals.Claims+v.Claimed
 	}
 	return totals

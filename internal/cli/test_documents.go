@@ -36,7 +36,7 @@ func (a *app) documentUsage(f testFlags) error {
 	if _, inside := a.env(insideDocument); inside {
 		return errors.New("a document is not tested from within a document")
 	}
-	for flag, given := range map[string]bool{"--run": f.run != "", "--shard": f.shard != "", "--prune": f.prune, "--golden": f.dir != ""} {
+	for flag, given := range map[string]bool{"--on": f.on.given(), "--run": f.run != "", "--shard": f.shard != "", "--prune": f.prune, "--golden": f.dir != ""} {
 		if given {
 			return fmt.Errorf("%s is about scripts; test documents by themselves", flag)
 		}

@@ -25,6 +25,9 @@ func fileJSON(f *study.File) words.File {
 		switch {
 		case item.Run != nil:
 			out.Runs = append(out.Runs, run.Object(item.Run))
+		case item.NotRun != nil:
+			n := item.NotRun
+			out.NotRun = append(out.NotRun, words.NotRun{Name: n.Name, Kind: n.Kind.String(), Line: n.Line, Inconclusive: n.Inconclusive, Reason: n.Reason})
 		case item.Sweep != nil:
 			out.Runs = append(out.Runs, family.SweepObject(item.Sweep))
 		case item.Explore != nil:

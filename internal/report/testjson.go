@@ -51,7 +51,8 @@ type Tested struct {
 	File        string         `json:"file"`
 	Unit        string         `json:"unit,omitempty"` // of all times; absent for ticks
 	OK          bool           `json:"ok"`
-	Error       string         `json:"error"` // why it did not run to its end, "" if it did or if diagnostics say so
+	Skipped     bool           `json:"skipped,omitempty"` // nothing could be judged on a real lock; then OK is false
+	Error       string         `json:"error"`             // why it did not run to its end, "" if it did or if diagnostics say so
 	Golden      TestedGolden   `json:"golden"`
 	Runs        []TestedClaims `json:"runs"`
 	Diagnostics TestedFaults   `json:"diagnostics"`
@@ -83,9 +84,11 @@ type TestedDifference struct {
 
 // TestedClaims holds the claims of a run, a sweep or an explore block.
 type TestedClaims struct {
-	Name   string        `json:"name"`
-	Kind   string        `json:"kind"`
-	Claims []TestedClaim `json:"claims"`
+	Name    string        `json:"name"`
+	Kind    string        `json:"kind"`
+	Claims  []TestedClaim `json:"claims"`
+	Skipped string        `json:"skipped,omitempty"` // why it was not run on a real lock
+	Real    *run.RealJSON `json:"real,omitempty"`
 }
 
 // TestedClaim is a claim and whether it holds.
@@ -95,6 +98,8 @@ type TestedClaim struct {
 	OK   bool   `json:"ok"` // it is true, and could have failed
 	Why  string `json:"why"`
 	T    *int64 `json:"t,omitempty"` // the tick at which a claim of a run fails, if there is a single one
+
+	NotJudged string `json:"not-judged,omitempty"` // why it cannot be observed on a real lock
 }
 
 // TestedFaults is what is wrong with a script.
@@ -111,7 +116,9 @@ func ClaimsOf(f *study.File) []TestedClaims {
 		var claims []study.Claim
 		switch {
 		case it.Run != nil:
-			block, claims = TestedClaims{Name: it.Run.Name, Kind: "run"}, it.Run.Claims
+			block, claims = TestedClaims{Name: it.Run.Name, Kind: "run", Real: run.RealObject(it.Run.Real)}, it.Run.Claims
+		case it.NotRun != nil && !it.NotRun.Inconclusive:
+			block = TestedClaims{Name: it.NotRun.Name, Kind: it.NotRun.Kind.String(), Skipped: it.NotRun.Reason}
 		case it.Sweep != nil:
 			block, claims = TestedClaims{Name: it.Sweep.Name, Kind: "sweep"}, it.Sweep.Claims
 		case it.Explore != nil:
@@ -129,7 +136,7 @@ func ClaimsOf(f *study.File) []TestedClaims {
 			case c.OK && c.Vacuous != "":
 				why = "it could not have failed: " + c.Vacuous
 			}
-			block.Claims[i] = TestedClaim{Text: run.ClaimText(c), OK: run.Holds(c), Why: why}
+			block.Claims[i] = TestedClaim{Text: run.ClaimText(c), OK: run.Holds(c), Why: why, NotJudged: c.Unjudged}
 			if !c.OK && c.Tick != nil {
 				block.Claims[i].T = new(int64(*c.Tick))
 			}
@@ -149,6 +156,8 @@ type TestTotals struct {
 	Failed    int `json:"failed"` // of both
 	Runs      int `json:"runs"`
 	Claims    int `json:"claims"`
+	Skipped   int `json:"skipped,omitempty"`    // scripts
+	NotJudged int `json:"not-judged,omitempty"` // claims, which Claims does not count
 }
 
 // TestJSON writes the results of a test as one object. Orphans are goldens without a script. It returns the first error of w.

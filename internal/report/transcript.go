@@ -2,6 +2,7 @@ package report
 
 import (
 	"io"
+	"strings"
 
 	"dlock/internal/report/family"
 	"dlock/internal/report/page"
@@ -58,6 +59,11 @@ func items(p *page.Page, f *study.File, o words.Options) {
 			family.QuietExplore(p, item.Explore, o)
 		case item.Explore != nil:
 			family.ExplorePage(p, item.Explore, nil, &told, o)
+		case item.NotRun != nil:
+			p.Heading(page.Bold.Say(words.NotRunName(item.NotRun)))
+			for line := range strings.SplitSeq(words.NotRunReason(item.NotRun), "\n") {
+				p.Para(page.Say(line))
+			}
 		case item.Passed != nil:
 			family.PassedPage(p, item.Passed)
 		}

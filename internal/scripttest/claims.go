@@ -25,6 +25,8 @@ func claims(file *study.File, fail func(Outcome, string, ...any)) int {
 				line = fmt.Sprintf("line %d: ", c.Expect.Span.Start.Line)
 			}
 			switch {
+			case c.Unjudged != "":
+				n--
 			case c.Unchecked:
 			case !c.OK:
 				fail(Fails, "%s%s%s fails: %s\n", line, prefix(s.Name), page.Safe(c.Expect.Source), page.Safe(c.Got))

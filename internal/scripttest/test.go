@@ -57,7 +57,9 @@ type Result struct {
 	UpToDate      bool         // the golden and its trace have exactly these bytes
 	Flips         []trace.Flip // law counts that differ from the golden's
 	Blocks        int          // runs, sweeps and explore blocks
-	Claimed       int          // claims
+	Claimed       int          // claims that were judged
+	Unjudged      int          // claims that cannot be observed on a real lock
+	Notes         []string     // about a replay: what was left out, and how it differs from the model
 }
 
 func (r *Result) fail(o Outcome, format string, args ...any) {
@@ -81,17 +83,22 @@ func (r *Result) Refuse(o Outcome, why string) {
 	r.fail(o, "%s\n", why)
 }
 
+// Invalid notes the errors of a script that cannot be run.
+func (r *Result) Invalid(all dsl.Diagnostics, text []byte) {
+	var b bytes.Buffer
+	err := report.Diagnostics(&b, all, map[string][]byte{r.File: text}, page.Terminal{Width: PageWidth})
+	r.fail(Unreadable, "%s", b.String())
+	if err != nil {
+		r.fail(Broken, "%v\n", err)
+	}
+}
+
 // Test judges a parsed script with the given text.
 func (r *Result) Test(ctx context.Context, script *dsl.Script, ds dsl.Diagnostics, text []byte, mode Mode) {
 	st, all := prepare(script, ds)
 	r.Diagnostics, r.Source = report.FaultsOf(all), text
 	if st == nil {
-		var b bytes.Buffer
-		err := report.Diagnostics(&b, all, map[string][]byte{r.File: text}, page.Terminal{Width: PageWidth})
-		r.fail(Unreadable, "%s", b.String())
-		if err != nil {
-			r.fail(Broken, "%v\n", err)
-		}
+		r.Invalid(all, text)
 		return
 	}
 	r.Unit = words.Unit{Millis: script.Millis}.Symbol()

@@ -38,6 +38,7 @@ func statements(p *compile.Plan) []statement {
 type judge struct {
 	rec   *engine.Record
 	rep   *audit.Report
+	real  *Real   // nil for a simulation
 	asker []int32 // scratch: by server, the first client that asked it
 }
 
@@ -47,7 +48,7 @@ func (j *judge) of(c *statement) *judge {
 		return j
 	}
 	p := j.rep.Parts[c.part]
-	return &judge{rec: &p.Record.Record, rep: &p.Report}
+	return &judge{rec: &p.Record.Record, rep: &p.Report, real: j.real}
 }
 
 // holds tells whether a claim is true. With a condition, the claim must be true exactly if the condition is.
@@ -119,7 +120,7 @@ const anyTick engine.Tick = -1
 func (j *judge) first(client int32, o engine.Outcome, at engine.Tick) int32 {
 	for i := range j.rec.Events {
 		e := &j.rec.Events[i]
-		if e.Client == client && e.Outcome.Is(o) && (at == anyTick || e.At.Tick == at) && !j.partOfAGrant(e) {
+		if e.Client == client && e.Outcome.Is(o) && (at == anyTick || j.near(e.At.Tick, at)) && !j.partOfAGrant(e) {
 			return int32(i)
 		}
 	}

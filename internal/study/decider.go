@@ -18,6 +18,9 @@ func decide(p *compile.Plan, r *Run) {
 	j := judge{rec: r.Record, rep: r.Audit}
 	for i, c := range statements(p) {
 		r.Claims[i].Event = engine.None
+		if r.Claims[i].Unjudged != "" {
+			continue
+		}
 		if !r.Inconclusive() {
 			r.Claims[i].Event = j.decider(&c, b.Claim(i))
 		}

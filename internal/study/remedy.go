@@ -32,7 +32,7 @@ const maxTriedEvents = 100_000
 // computed on demand because only a verdict needs it. A run that is harmless, inconclusive or too long has none.
 func (r *Run) Remedies() []Remedy {
 	p := r.Record.Program
-	if r.Inconclusive() || len(r.Record.Events) > maxTriedEvents || harmless(&r.Audit.Counts) {
+	if r.Real != nil || r.Inconclusive() || len(r.Record.Events) > maxTriedEvents || harmless(&r.Audit.Counts) {
 		return nil
 	}
 	if p.Whole != nil || len(p.Locks) > 0 {

@@ -25,6 +25,7 @@ type Claim struct {
 	Unchecked bool // the command line overrides something, so the file's claim is not about this run
 	// Inconclusive tells that the engine reached one of its limits before the claim could be judged. Then OK is false.
 	Inconclusive bool
+	Unjudged     string // why it cannot be observed on a real lock; then OK is false
 	Vacuous      string // why it could not have failed; "" if it could
 	Got          string // what was there instead, in a few words; "" if OK
 	// Event is what decides a claim of a run, in its record, if Options.Decide asked for that; engine.None if no single event does.
@@ -45,7 +46,9 @@ type Claim struct {
 }
 
 // Failed tells whether the claim is false or vacuous.
-func (c *Claim) Failed() bool { return !c.Unchecked && !c.Inconclusive && (!c.OK || c.Vacuous != "") }
+func (c *Claim) Failed() bool {
+	return !c.Unchecked && !c.Inconclusive && c.Unjudged == "" && (!c.OK || c.Vacuous != "")
+}
 
 // Failure is a cell in which a claim does not hold.
 type Failure struct {
@@ -75,6 +78,7 @@ type Run struct {
 	Audit     *audit.Report
 	Claims    []Claim
 	Questions []Question
+	Real      *Real // nil for a simulation
 
 	falseClaims []falseClaim
 }
@@ -112,7 +116,7 @@ func (f *File) Failed() bool {
 // Inconclusive tells whether any run or cell stopped at a limit of the engine.
 func (f *File) Inconclusive() bool {
 	for _, it := range f.Items {
-		if it.Run != nil && it.Run.Inconclusive() || it.Sweep != nil && it.Sweep.Inconclusive() || it.Explore != nil && it.Explore.Inconclusive() {
+		if it.Status().Inconclusive {
 			return true
 		}
 	}
@@ -125,6 +129,7 @@ type Item struct {
 	Sweep   *Sweep
 	Explore *Explore
 	Passed  *Passed
+	NotRun  *NotRun
 }
 
 // Passed is an explore block that was passed over because Options.RunsOnly asked for runs and some of its holes are open.

@@ -20,6 +20,8 @@ func (it Item) Status() Status {
 	case w != nil:
 		s = Status{Name: w.Name, Claims: w.Claims, Inconclusive: w.Inconclusive()}
 		s.Unsafe = !s.Inconclusive && w.Clean < w.Cells
+	case it.NotRun != nil:
+		s = Status{Name: it.NotRun.Name, Inconclusive: it.NotRun.Inconclusive}
 	case e != nil:
 		s = Status{Name: e.Name, Claims: e.Claims, Inconclusive: e.Inconclusive()}
 	}

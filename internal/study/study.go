@@ -304,11 +304,17 @@ func run(p *compile.Plan, room bool) (*Run, error) {
 		return nil, &ScriptError{ds}
 	}
 	r := judged(p, b, prog, room)
-	j := judge{rec: r.Record, rep: r.Audit}
+	r.evaluate(p, b)
+	return r, nil
+}
+
+// evaluate judges the claims and binds the questions.
+func (r *Run) evaluate(p *compile.Plan, b *compile.Binder) {
+	j := judge{rec: r.Record, rep: r.Audit, real: r.Real}
 	for i, c := range statements(p) {
 		v := b.Claim(i)
-		out := Claim{Expect: c.expect, Unchecked: p.Overridden, Inconclusive: r.Inconclusive()}
-		if !out.Inconclusive {
+		out := Claim{Expect: c.expect, Unchecked: p.Overridden, Inconclusive: r.Inconclusive(), Unjudged: j.unobservable(&c, v)}
+		if !out.Inconclusive && out.Unjudged == "" {
 			if out.OK = j.holds(&c, v); !out.OK {
 				out.Got = j.got(&c, v)
 				r.falseClaims = append(r.falseClaims, falseClaim{i, c, v})
@@ -321,7 +327,6 @@ func run(p *compile.Plan, room bool) (*Run, error) {
 	for i, a := range p.Asks {
 		r.Questions = append(r.Questions, Question{a, b.Ask(i)})
 	}
-	return r, nil
 }
 
 func judged(p *compile.Plan, b *compile.Binder, prog *engine.Program, room bool) *Run {

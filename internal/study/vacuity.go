@@ -210,7 +210,7 @@ func (j *judge) possible(e *engine.Event, o engine.Outcome) bool {
 	case engine.Connected:
 		return e.Verb == engine.Connect
 	case engine.Renewed, engine.Lost:
-		if set := &j.rec.Program.Settings; o == engine.Lost && (set.Deadline != engine.DeadlineOff || set.LossNotice == engine.LossByWatch) &&
+		if set := &j.rec.Program.Settings; o == engine.Lost && (j.real != nil || set.Deadline != engine.DeadlineOff || set.LossNotice == engine.LossByWatch) &&
 			(e.Outcome == engine.Granted || e.Outcome == engine.Connected) {
 			return true
 		}

@@ -21,7 +21,7 @@ func Annotations(w io.Writer, r *Results, path func(string) string) error {
 	var b bytes.Buffer
 	r.each(func(name string, points []point) {
 		for _, p := range points {
-			if p.state == holds {
+			if !p.state.bad() {
 				continue
 			}
 			b.WriteString("::error file=" + property(path(name)))
@@ -59,6 +59,8 @@ const (
 func Summary(w io.Writer, r *Results, site string, used int64) error {
 	var bad, good [][]page.Span
 	r.each(func(name string, points []point) {
+		total := len(points)
+		points = slices.DeleteFunc(points, func(p point) bool { return p.state == skipped })
 		row := []page.Span{short(name), page.Say(fmt.Sprintf("0 of %d", len(points)))}
 		broken := 0
 		for _, p := range points {
@@ -77,6 +79,9 @@ func Summary(w io.Writer, r *Results, site string, used int64) error {
 			}
 		}
 		if broken == 0 {
+			if n := total - len(points); n > 0 {
+				row[1] = page.Say(fmt.Sprintf("0 of %d; %d skipped", len(points), n))
+			}
 			good = append(good, row)
 			return
 		}

@@ -23,6 +23,7 @@ type jSuite struct {
 	Tests    int     `xml:"tests,attr"`
 	Failures int     `xml:"failures,attr"`
 	Errors   int     `xml:"errors,attr"`
+	Skipped  int     `xml:"skipped,attr,omitempty"`
 	Cases    []jCase `xml:"testcase"`
 }
 
@@ -32,6 +33,7 @@ type jCase struct {
 	File    string  `xml:"file,attr,omitempty"`
 	Failure *jFault `xml:"failure"`
 	Error   *jFault `xml:"error"`
+	Skipped *jFault `xml:"skipped"`
 }
 
 type jFault struct {
@@ -57,6 +59,9 @@ func JUnit(w io.Writer, r *Results, path func(string) string) error {
 			case fails:
 				c.Failure = fault
 				s.Failures++
+			case skipped:
+				c.Skipped = fault
+				s.Skipped++
 			case unknown:
 				c.Error = fault
 				s.Errors++

@@ -32,7 +32,10 @@ const (
 	holds state = iota
 	fails
 	unknown // it could not be found out
+	skipped // it cannot be run or observed on a real lock
 )
+
+func (s state) bad() bool { return s == fails || s == unknown }
 
 // point is one thing that was tested.
 type point struct {
@@ -64,9 +67,14 @@ func points(f *report.Tested) []point {
 		all = append(all, point{name: "the script runs to its end", state: unknown, says: f.Error})
 	}
 	for _, r := range f.Runs {
+		if r.Skipped != "" {
+			all = append(all, point{name: claimName(r, "it is replayed"), state: skipped, says: "not run: " + r.Skipped})
+		}
 		for _, c := range r.Claims {
 			p := point{name: claimName(r, c.Text), line: c.Line}
-			if !c.OK {
+			if c.NotJudged != "" {
+				p.state, p.says = skipped, "not judged: "+c.NotJudged
+			} else if !c.OK {
 				p.state, p.says, p.run, p.tick = fails, c.Why, r.Name, c.T
 			}
 			all = append(all, p)

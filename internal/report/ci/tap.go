@@ -17,6 +17,10 @@ func TAP(w io.Writer, r *Results) error {
 	r.each(func(name string, points []point) {
 		for _, p := range points {
 			n++
+			if p.state == skipped {
+				fmt.Fprintf(&b, "ok %d - %s # SKIP %s\n", n, description(name+": "+p.name), description(p.says))
+				continue
+			}
 			word := "ok"
 			if p.state != holds {
 				word = "not ok"

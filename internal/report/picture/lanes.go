@@ -92,6 +92,9 @@ func (l *Lane) stacked() length { return slices.Max(append(l.rows(), 0)) }
 
 // split parts a belief into what is true, since the client holds the lock, and what is not.
 func (l *Lane) split(belief Bar) (right, wrong []Bar) {
+	if l.HoldsUnknown {
+		return []Bar{belief}, nil
+	}
 	err := func(from, to int64) {
 		if from < to {
 			wrong = append(wrong, Bar{Believes, from, to, belief.Text + ", wrongly"})

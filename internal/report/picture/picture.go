@@ -35,6 +35,8 @@ type Lane struct {
 	Bars  []Bar
 	Marks []Mark // in the order of time
 	Flows []Flow
+
+	HoldsUnknown bool // the lock is real, so no belief can be marked as wrong
 }
 
 // Kind says what a bar stands for.

@@ -251,7 +251,11 @@ func (im *image) key(s *Scene) {
 	}
 	kinds := slices.Repeat([]int64{Never}, int(Value)+1) // since when there are some
 	marks, wrong := map[string]int64{}, int64(Never)
+	believes, asks := "believes so", "asks in vain"
 	for _, l := range s.Lanes {
+		if l.HoldsUnknown {
+			believes, asks = "believes that it holds the lock", "asks for it"
+		}
 		for _, b := range l.Bars {
 			kinds[b.Kind] = min(kinds[b.Kind], b.From)
 			if _, w := l.split(b); b.Kind == Believes && len(w) > 0 && w[0].From < s.Hi {
@@ -271,7 +275,7 @@ func (im *image) key(s *Scene) {
 	for _, k := range []struct {
 		since       int64
 		class, says string
-	}{{kinds[Believes], "belief", "believes so"}, {wrong, "wrong", "believes so, wrongly"}, {kinds[Asks], "asks", "asks in vain"}, {kinds[Waits], "asks", "waits in the queue"}, {kinds[Sleeps], "sleep", "is paused"}} {
+	}{{kinds[Believes], "belief", believes}, {wrong, "wrong", "believes so, wrongly"}, {kinds[Asks], "asks", asks}, {kinds[Waits], "asks", "waits in the queue"}, {kinds[Sleeps], "sleep", "is paused"}} {
 		if k.since < Never {
 			entry(k.since, k.says, func(x length) { im.line(x, mid(), x+18*pixel, mid(), k.class) })
 		}

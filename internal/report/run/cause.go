@@ -23,6 +23,9 @@ func (t *Teller) because(f *audit.Finding) string {
 
 // cause returns either a clause that continues the finding's sentence, or an aside to put in parentheses.
 func (t *Teller) cause(f *audit.Finding) (clause, aside string) {
+	if t.Real != nil && f.Law != audit.LostUpdate {
+		return "", "" // the cause lies in the servers' state
+	}
 	switch f.Law {
 	case audit.Overlap:
 		return "", t.ofOverlap(f)

@@ -10,7 +10,9 @@ import (
 )
 
 // Holds tells whether a claim was checked and is as it should be.
-func Holds(c *study.Claim) bool { return !c.Unchecked && !c.Inconclusive && !c.Failed() }
+func Holds(c *study.Claim) bool {
+	return !c.Unchecked && !c.Inconclusive && c.Unjudged == "" && !c.Failed()
+}
 
 // runClaims says of a run's claims that they hold, in one more line of the verdict, or does what claims does. A run without
 // claims is offered one.
@@ -74,13 +76,15 @@ func ClaimsIn(p *page.Page, list []study.Claim, o words.Options, named func([]st
 
 // ClaimsVerdict says in a few words how claims came out. Its tone is page.Bad if any fails or is undecided.
 func ClaimsVerdict(list []study.Claim) (says string, tone page.Tone) {
-	var failed, unchecked, undecided int
+	var failed, unchecked, undecided, unjudged int
 	for _, c := range list {
 		switch {
 		case c.Unchecked:
 			unchecked++
 		case c.Inconclusive:
 			undecided++
+		case c.Unjudged != "":
+			unjudged++
 		case c.Failed():
 			failed++
 		}
@@ -94,6 +98,10 @@ func ClaimsVerdict(list []study.Claim) (says string, tone page.Tone) {
 		return "undecided, since a limit was reached", page.Bad
 	case unchecked > 0:
 		return "not checked, since the command line overrides the file", page.Plain
+	case unjudged > 0 && unjudged == len(list):
+		return words.Grouped(unjudged) + " " + words.NotJudged, page.Plain
+	case unjudged > 0:
+		return allHold(len(list)-unjudged) + ", " + words.Grouped(unjudged) + " " + words.NotJudged, page.Plain
 	}
 	return allHold(len(list)), page.Good
 }
@@ -105,6 +113,8 @@ func Judged(c *study.Claim, named func([]study.Value) string) (word string, tone
 		return "unchecked", page.Dim, ""
 	case c.Inconclusive:
 		return "UNDECIDED", page.Bad, claimWhy(c, named)
+	case c.Unjudged != "":
+		return words.NotJudged, page.Dim, c.Unjudged
 	case !c.OK:
 		return "FAILS", page.Bad, claimWhy(c, named)
 	case c.Vacuous != "":

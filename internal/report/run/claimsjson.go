@@ -13,7 +13,8 @@ type Expect struct {
 	Text      string        `json:"text"`
 	OK        bool          `json:"ok"`
 	Unchecked bool          `json:"unchecked"`
-	Undecided bool          `json:"undecided"` // a limit stopped the run before it could be judged
+	Undecided bool          `json:"undecided"`            // a limit stopped the run before it could be judged
+	NotJudged string        `json:"not-judged,omitempty"` // why it is unchecked on a real lock
 	Vacuous   string        `json:"vacuous"`
 	Got       string        `json:"got"`
 	Broken    int64         `json:"broken"`            // sweep: cells in which it fails
@@ -36,7 +37,7 @@ func ExpectsJSON(list []study.Claim) []Expect {
 		if x == nil {
 			x = &dsl.Expect{}
 		}
-		out[i] = Expect{Line: x.Span.Start.Line, Text: x.Source, OK: c.OK, Unchecked: c.Unchecked, Undecided: c.Inconclusive,
+		out[i] = Expect{Line: x.Span.Start.Line, Text: x.Source, OK: c.OK, Unchecked: c.Unchecked || c.Unjudged != "", NotJudged: c.Unjudged, Undecided: c.Inconclusive,
 			Vacuous: c.Vacuous, Got: c.Got, Broken: c.Broken, Proposed: c.Proposed, Replay: c.Replay}
 		if c.Held != nil {
 			out[i].Members = c.Held.String()

@@ -15,10 +15,23 @@ func (t *Teller) Happened(e *engine.Event) Happening {
 	h := Happening{From: e.At.Tick, To: e.At.Tick, Outcome: e.Outcome.String(), At: e.At, Event: e, By: t,
 		Line: words.PlaceOf(t.Record.Program, e.Line).Line}
 	h.Who, h.What = t.actor(e, s), t.action(e, s)
+	if t.Real == nil || !t.explainReal(e, s, &h) {
+		t.explainOutcome(e, s, &h)
+	}
+	h.gist = cmp.Or(h.gist, h.Why)
+	h.repeatedWhy, h.Why = h.Why, t.timed(h.Why, e)
+	if heardLater(e) || h.repeatedWhy == "" {
+		h.repeatedWhy = h.Why
+	}
+	return h
+}
+
+// explainOutcome fills in the row of an event that the engine decided.
+func (t *Teller) explainOutcome(e *engine.Event, s *engine.Step, h *Happening) {
 	switch e.Outcome {
 	case engine.Sent:
 		if s.Wait && e.Verb == engine.Acquire {
-			t.queued(e, &h)
+			t.queued(e, h)
 		} else {
 			h.Why = t.underway(e)
 		}
@@ -33,18 +46,12 @@ func (t *Teller) Happened(e *engine.Event) Happening {
 			h.Why = "no answer comes: " + unheard(e)
 		}
 	default:
-		t.explain(e, s, &h)
+		t.explain(e, s, h)
 	}
 	plain := h.Why
-	if t.explainPolicy(e, s, &h); h.Why != plain && e.Outcome != engine.Granted {
+	if t.explainPolicy(e, s, h); h.Why != plain && e.Outcome != engine.Granted {
 		h.gist = "" // the policy has replaced the reason
 	}
-	h.gist = cmp.Or(h.gist, h.Why)
-	h.repeatedWhy, h.Why = h.Why, t.timed(h.Why, e)
-	if heardLater(e) || h.repeatedWhy == "" {
-		h.repeatedWhy = h.Why
-	}
-	return h
 }
 
 // timed appends to a reason when the request was sent and when its answer was heard, if those are other ticks than the event's.

@@ -12,6 +12,9 @@ import (
 // Finding says in one sentence how a law was broken: when, by whom, and what was there before. Of two clients the one
 // that was there first comes first. It has no full stop.
 func (t *Teller) Finding(f *audit.Finding) string {
+	if s := t.realFinding(f); s != "" {
+		return s
+	}
 	who, other := t.Client(f.Client), t.Client(f.Other)
 	switch f.Law {
 	case audit.Overlap:
@@ -150,6 +153,9 @@ func (t *Teller) lostHold(client int32, when engine.Tick, token int64) string {
 
 // holdEnd says how the hold ended that a write at a tick leans on, and when; the tick is Forever if nothing is known.
 func (t *Teller) holdEnd(who mention, client int32, when engine.Tick, token int64) (string, engine.Tick) {
+	if t.Real != nil {
+		return "", engine.Forever
+	}
 	if t.Shares(client, when) {
 		return who.it + " only shares the lock", engine.Forever
 	}

@@ -17,6 +17,7 @@ type jsonRun struct {
 	Final    string      `json:"final"`
 	Verdict  string      `json:"verdict"`
 	Cutoff   string      `json:"cutoff,omitempty"` // what the horizon decided
+	Real     *RealJSON   `json:"real,omitempty"`
 	Numbers
 	Findings []Finding     `json:"findings"`
 	Votes    []jsonVote    `json:"votes"` // those that took time or were lost
@@ -44,11 +45,11 @@ type Numbers struct {
 }
 
 type jsonMeasures struct {
-	Grants  int64       `json:"grants"`
-	Writes  int64       `json:"writes"`
-	Effects int64       `json:"effects,omitempty"` // carried out
-	Wasted  int64       `json:"wasted"`
-	Idle    engine.Tick `json:"idle"`
+	Grants  int64  `json:"grants"`
+	Writes  int64  `json:"writes"`
+	Effects int64  `json:"effects,omitempty"` // carried out
+	Wasted  int64  `json:"wasted"`
+	Idle    *int64 `json:"idle"` // null on a real lock
 }
 
 // Finding is the JSON of a broken law.

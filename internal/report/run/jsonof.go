@@ -13,7 +13,7 @@ func Object(r *study.Run) any {
 	t := Tell(r)
 	out := t.object()
 	out.Name, out.Line, out.Settings, out.Lets, out.Expects = r.Name, r.Line, words.SettingsJSON(r.Settings), words.ValuesJSON(r.Lets), ExpectsJSON(r.Claims)
-	out.Sessions, out.Parts = t.sessionsJSON(), t.partsJSON()
+	out.Sessions, out.Parts, out.Real = t.sessionsJSON(), t.partsJSON(), RealObject(r.Real)
 	return out
 }
 
@@ -48,10 +48,14 @@ func (t *Teller) Final() string {
 
 // Numbers gives what is counted of the run.
 func (t *Teller) Numbers() Numbers {
-	return Numbers{
+	n := Numbers{
 		Fault: words.FaultWord(t.Audit.Fault), Counts: words.CountsJSON(&t.Audit.Counts, audit.Beside(t.Record.Program)),
-		Measures: jsonMeasures{t.Audit.Grants, t.Audit.Writes, t.Audit.Effects, t.Audit.Wasted, t.Audit.Idle},
+		Measures: jsonMeasures{t.Audit.Grants, t.Audit.Writes, t.Audit.Effects, t.Audit.Wasted, new(int64(t.Audit.Idle))},
 	}
+	if t.Real != nil {
+		t.hideUnjudged(&n)
+	}
+	return n
 }
 
 // someone names a client or server of a finding, "" where the law has no use for one.

@@ -14,7 +14,7 @@ func (t *Teller) laws(p *page.Page, o words.Options) {
 	if t.Record.Limit != engine.NoLimit {
 		ok = "ok so far" // what comes after the limit is not known
 	}
-	if len(broken) == 0 && !o.Full {
+	if len(broken) == 0 && !o.Full && t.Real == nil {
 		p.Section(page.Bold.Say("Laws"), page.Say("  "), page.Good.Say(ok), page.Say("  all "+words.Number(len(kept))))
 		return
 	}
@@ -24,6 +24,11 @@ func (t *Teller) laws(p *page.Page, o words.Options) {
 		g.Row(words.BrokenWord(l, " "+words.Number(t.Audit.Counts[l])), page.Say(l.String()), page.Say(t.Breach(l)))
 	}
 	switch {
+	case t.Real != nil:
+		if len(kept) > 0 {
+			g.Row(page.Good.Say(ok), page.Say(words.Count(len(kept), "law")), page.Say(words.LawList(kept)))
+		}
+		g.Row(page.Dim.Say(words.NotJudged), page.Say(words.Count(len(t.Unjudged()), "law")), page.Say(words.LawList(t.Unjudged())))
 	case !o.Full:
 	case len(broken) == 0:
 		g.Row(page.Good.Say(ok), page.Say("all "+words.Number(len(kept))), page.Say(words.LawList(kept)))
@@ -34,7 +39,7 @@ func (t *Teller) laws(p *page.Page, o words.Options) {
 
 // Laws gives the laws that the run breaks and those that it keeps, the gravest first.
 func (t *Teller) Laws() (broken, kept []audit.Law) {
-	for _, l := range words.Gravest(audit.Beside(t.Record.Program)...) {
+	for _, l := range words.Gravest(append(audit.Beside(t.Record.Program), t.Unjudged()...)...) {
 		if t.Audit.Counts[l] > 0 {
 			broken = append(broken, l)
 		} else {

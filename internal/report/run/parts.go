@@ -40,7 +40,7 @@ func tellParts(r *study.Run) []*Teller {
 			blames = slices.IndexFunc(r.Audit.Parts, sameLock)
 		}
 		speaks := !slices.ContainsFunc(r.Audit.Parts[:i], sameLock)
-		out = append(out, &Teller{Trace: facts.New(&p.Record.Record, &p.Report), Unit: words.UnitOf(r.Record.Program), part: &part{
+		out = append(out, &Teller{Trace: facts.New(&p.Record.Record, &p.Report), Unit: words.UnitOf(r.Record.Program), Real: r.Real, part: &part{
 			Part: &p.Record, resource: program.Resources[i].Name, lock: program.Locks[lock].Name, whole: r.Record,
 			speaks: speaks, blames: harmed(p) || blames == i && !slices.ContainsFunc(r.Audit.Parts, harmed),
 			circle: slices.ContainsFunc(r.Audit.Circle, func(w audit.Wait) bool { return w.Lock == lock }), first: i == 0,

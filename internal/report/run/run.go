@@ -16,7 +16,7 @@ func Quiet(p *page.Page, r *study.Run, o words.Options) {
 	for _, said := range Tell(r).said(words.Options{}) {
 		p.Para(page.Say(said))
 	}
-	ownOrder(p, r)
+	notes(p, r)
 	Claims(p, r.Claims, o)
 }
 
@@ -25,7 +25,11 @@ func OneOrder(u words.Unit) string {
 	return "`ties any` leaves the order within a " + u.Either("tick", "millisecond") + " open. This run has the file's own order only; `dlock explore` checks all."
 }
 
-func ownOrder(p *page.Page, r *study.Run) {
+// notes adds what qualifies a verdict.
+func notes(p *page.Page, r *study.Run) {
+	for _, note := range RealNotes(r.Real) {
+		p.Para(page.Say(note))
+	}
 	if r.OwnOrder {
 		p.Para(page.Say(OneOrder(words.UnitOf(r.Record.Program))))
 	}
@@ -39,7 +43,7 @@ func Page(p *page.Page, r *study.Run, o words.Options) {
 	for _, said := range t.said(o) {
 		p.Para(page.Say(said))
 	}
-	ownOrder(p, r)
+	notes(p, r)
 	runClaims(p, r, o)
 	p.Space()
 	Events(p, t)
@@ -63,7 +67,7 @@ func (t *Teller) said(o words.Options) []string {
 	switch {
 	case len(t.parts) > 0:
 		return t.verdicts()
-	case o.Full:
+	case o.Full && t.Real == nil:
 		return []string{t.account()}
 	}
 	return []string{t.Verdict()}

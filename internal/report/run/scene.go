@@ -71,7 +71,7 @@ func (t *Teller) Windows() [][]*picture.Scene {
 func (s *sketch) scene(from engine.Tick) *picture.Scene {
 	s.Scene, s.from = &picture.Scene{Title: s.title, Left: s.left, Millis: s.t.Millis, Lanes: make([]picture.Lane, len(s.lanes))}, from
 	for i, l := range s.lanes {
-		s.Lanes[i].Name = l.Name
+		s.Lanes[i].Name, s.Lanes[i].HoldsUnknown = l.Name, l.HoldsUnknown
 		for _, b := range l.Bars {
 			if b.To > int64(from) {
 				b.From = max(b.From, int64(from))

@@ -72,13 +72,15 @@ func newSketch(t *Teller) *sketch {
 			s.lanes = append(s.lanes, lane)
 		}
 	}
-	s.serverLanes()
+	if t.Real == nil || !t.Real.Serverless {
+		s.serverLanes()
+	}
 	return s
 }
 
 // clientLane has when a client holds the lock and believes so, when it asks in vain and when it is paused.
 func (t *Teller) clientLane(client int32) picture.Lane {
-	lane := picture.Lane{Name: t.Client(client)}
+	lane := picture.Lane{Name: t.Client(client), HoldsUnknown: t.Real != nil}
 	add := func(kind picture.Kind, from, to engine.Tick, text string) {
 		if to = t.Known(to); to > from {
 			lane.Bars = append(lane.Bars, picture.Bar{Kind: kind, From: int64(from), To: int64(to), Text: text})
@@ -93,7 +95,13 @@ func (t *Teller) clientLane(client int32) picture.Lane {
 		add(picture.Believes, b.Start.Tick, b.End.Tick, "believes that it holds the lock")
 	}
 	for _, i := range t.Tried[client] {
-		if tr := &t.Record.Trials[i]; !t.Step(tr.Step).Wait && (tr.End != engine.TrialGranted || tr.Polls > 1) {
+		if tr := &t.Record.Trials[i]; t.Real != nil { // the library's own tries and its queue cannot be seen
+			end := min(tr.Ended.Tick, t.Record.Last+1)
+			if tr.End != engine.TrialGranted {
+				end = max(end, tr.Last+1)
+			}
+			add(picture.Asks, tr.First, end, "asks for the lock")
+		} else if !t.Step(tr.Step).Wait && (tr.End != engine.TrialGranted || tr.Polls > 1) {
 			add(picture.Asks, tr.First, tr.Last+1, "asks in vain")
 		}
 	}

@@ -84,6 +84,10 @@ func (t *Teller) writes(p *page.Page) {
 		if w.Applied.Tick == engine.Forever {
 			applied = words.Blank
 		}
+		token := words.Blank
+		if t.HasTokens() {
+			token = words.Number(w.Token)
+		}
 		base := words.Number(w.Base)
 		written := words.Value(t.Record.Value(w.Value))
 		switch w.Verb {
@@ -93,7 +97,7 @@ func (t *Teller) writes(p *page.Page) {
 			base, written = words.Blank, "do "+t.effect(w)
 		}
 		g.Row(page.Say(t.Tick(w.Sent.Tick)), page.Say(applied), page.Say(t.Client(w.Client)), page.Say(written), page.Say(base),
-			page.Say(words.Number(w.Token)), t.WriteTone(int32(i)).Say(t.verdictWord(int32(i))), page.Say(t.remark(int32(i))))
+			page.Say(token), t.WriteTone(int32(i)).Say(t.verdictWord(int32(i))), page.Say(t.remark(int32(i))))
 	}
 	words.More(p, len(t.Record.Writes), "write")
 }

@@ -39,8 +39,9 @@ func (t *Teller) untended(of facts.Upkeep, renewals string, m engine.Moment, una
 type Teller struct {
 	*facts.Trace
 	words.Unit
-	parts  []*Teller // for each resource, where there are several
-	part   *part     // of one of these
+	Real   *study.Real // nil for a simulation
+	parts  []*Teller   // for each resource, where there are several
+	part   *part       // of one of these
 	cutoff string
 	// remedies is supplied by the study; it is nil in the teller of a part.
 	remedies func() []study.Remedy
@@ -48,6 +49,6 @@ type Teller struct {
 
 // Tell gives the teller of a run.
 func Tell(r *study.Run) *Teller {
-	return &Teller{Trace: facts.New(r.Record, r.Audit), Unit: words.UnitOf(r.Record.Program), parts: tellParts(r),
+	return &Teller{Trace: facts.New(r.Record, r.Audit), Unit: words.UnitOf(r.Record.Program), Real: r.Real, parts: tellParts(r),
 		cutoff: Cutoff(r.Cutoff, r.Record.Program.Clients, words.UnitOf(r.Record.Program)), remedies: sync.OnceValue(r.Remedies)}
 }

@@ -62,7 +62,11 @@ func (t *Teller) draw(p *page.Page, o words.Options) {
 	if name := t.lockName(); name != "" {
 		lock = strings.TrimSpace(name)
 	}
-	p.Section(page.Bold.Say("Who holds " + lock + ", and who believes that it does"))
+	title, rest := "Who holds "+lock+", and who believes that it does", "; --full lists their leases"
+	if t.Real != nil {
+		title, rest = "Who believes that it holds "+lock, ""
+	}
+	p.Section(page.Bold.Say(title))
 	tl := t.layout(rows, o.Room())
 	for _, line := range tl.axis() {
 		p.Draw(page.Dim.Say(line))
@@ -71,7 +75,7 @@ func (t *Teller) draw(p *page.Page, o words.Options) {
 		p.Draw(tl.row(r)...)
 	}
 	if hidden > 0 {
-		p.Draw(page.Dim.Say("and " + words.Count(hidden, "more client") + "; --full lists their leases"))
+		p.Draw(page.Dim.Say("and " + words.Count(hidden, "more client") + rest))
 	}
 	if tl.cut > 0 {
 		p.Para(page.Dim.Say("The chart stops at " + t.Tick(tl.end) + ". From there to " + t.Tick(tl.cut) + " everything only repeats, waits or runs out."))
@@ -99,7 +103,9 @@ func (t *Teller) rows() (rows []row, hidden int) {
 		if len(waited) > 0 {
 			rows = append(rows, row{label: name + " waits", sign: '.', bars: waited})
 		}
-		if len(held)+len(believed) > 0 {
+		if t.Real != nil {
+			rows = append(rows, row{label: name + " believes", sign: '-', bars: believed})
+		} else if len(held)+len(believed) > 0 {
 			rows = append(rows, row{label: name + " holds", sign: '=', bars: held})
 			rows = append(rows, row{label: name + " believes", sign: '-', bars: believed, held: held, doubt: true})
 		}

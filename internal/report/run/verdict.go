@@ -19,6 +19,9 @@ func (t *Teller) verdict() passage {
 	if l := t.Record.Limit; l != engine.NoLimit {
 		return passage{rankHarm, "The run stopped early at a limit (" + words.LimitWord(l) + "). Its end is not known." + t.shorter()}
 	}
+	if t.Real != nil {
+		return t.realVerdict()
+	}
 	return t.compose(t.briefData(), t.briefFault())
 }
 

@@ -1,6 +1,8 @@
 package run
 
 import (
+	"strings"
+
 	"dlock/dsl"
 	"dlock/engine"
 	"dlock/internal/report/page"
@@ -19,9 +21,9 @@ func (t *Teller) explainWrite(e *engine.Event, s *engine.Step, h *Happening) {
 		return
 	}
 	h.Outcome, h.Tone = t.verdictWord(e.Index), t.WriteTone(e.Index)
-	h.Why = t.writeReason(e.Index, w, s)
+	h.Why = strings.TrimPrefix(t.writeReason(e.Index, w, s), "; ") // without a token, the first clause is empty
 	if w.Accepted {
-		h.gist = "token " + words.Number(w.Token)
+		h.gist = t.token(w.Token)
 	} else if w.Reason == engine.ReasonStale {
 		h.gist = lowerToken(w)
 	}
@@ -66,7 +68,7 @@ func (t *Teller) writeReason(index int32, w *engine.WriteOp, s *engine.Step) str
 	if !w.Accepted {
 		return t.rejection(index, w, s)
 	}
-	why := "token " + words.Number(w.Token)
+	why := t.token(w.Token)
 	b := t.Writers[index]
 	if b.Stale != nil {
 		why += ", although token " + words.Number(b.Stale.Applied) + " was applied"
@@ -108,7 +110,7 @@ func (t *Teller) writeReason(index int32, w *engine.WriteOp, s *engine.Step) str
 }
 
 func (t *Teller) rejection(index int32, w *engine.WriteOp, s *engine.Step) string {
-	token := "token " + words.Number(w.Token)
+	token := t.token(w.Token)
 	switch w.Reason {
 	case engine.ReasonStale:
 		why := lowerToken(w) + ", "
@@ -156,6 +158,9 @@ func (t *Teller) heldBack(e *engine.Event) string {
 		}
 		return "not sent: " + who + "'s last check did not say yes"
 	case engine.ReasonInvalid:
+		if t.Real != nil {
+			return "not sent: " + who + " does not consider its lock valid"
+		}
 		switch why, b := t.Invalid(e); why {
 		case facts.NoEnd:
 			return "not sent: a check does not tell " + who + " how long its lease lasts"

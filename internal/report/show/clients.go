@@ -24,15 +24,19 @@ func clients(t *run.Teller, group string) []row {
 		}
 		r := row{group, t.Client(c), engine.None, []column{
 			{"believes", func(m engine.Moment) seen {
-				if around(beliefs, m) >= 0 && around(holds[c], m) < 0 {
+				if t.Real == nil && around(beliefs, m) >= 0 && around(holds[c], m) < 0 {
 					return seen{"yes", "bad"}
 				}
 				return yesNo(beliefs, m)
 			}},
-			{"holds", func(m engine.Moment) seen { return yesNo(holds[c], m) }},
-			{"token", tokens(t, c).at},
-			{"copy", copies(t, c).at},
 		}}
+		if t.Real == nil {
+			r.columns = append(r.columns, column{"holds", func(m engine.Moment) seen { return yesNo(holds[c], m) }})
+		}
+		if t.HasTokens() {
+			r.columns = append(r.columns, column{"token", tokens(t, c).at})
+		}
+		r.columns = append(r.columns, column{"copy", copies(t, c).at})
 		if state, ever := states(t, c); ever {
 			r.columns = append(r.columns, column{"state", state})
 		}

@@ -36,7 +36,9 @@ func resource(t *run.Teller, name string) row {
 	if !t.Record.Program.OnlyEffects() {
 		out.columns = append(out.columns, column{"value", value.at}, column{"version", version.at})
 	}
-	out.columns = append(out.columns, column{"highest token", fence(t).at})
+	if t.HasTokens() {
+		out.columns = append(out.columns, column{"highest token", fence(t).at})
+	}
 	if len(t.Record.Program.Effects) > 0 {
 		out.columns = append(out.columns, column{"done", done.at})
 	}

@@ -28,6 +28,12 @@ func runOf(r *study.Run) Run {
 	if r.OwnOrder {
 		out.Verdict += "\n" + run.OneOrder(words.UnitOf(r.Record.Program))
 	}
+	for _, note := range run.RealNotes(r.Real) {
+		out.Verdict += "\n" + note
+	}
+	if r.Real != nil {
+		out.Unjudged, out.Tone = words.LawNames(t.Unjudged()), "plain"
+	}
 	for i := range lines {
 		out.Steps[i] = stepOf(&lines[i])
 	}

@@ -12,6 +12,9 @@ import (
 
 // servers gives the leases that live at each server, and whether it is up where one ever is not.
 func servers(t *run.Teller, group string) []row {
+	if t.Real != nil {
+		return nil // their state is not observed
+	}
 	n := int32(t.Settings().Servers)
 	turns, down := turnsOf(t), make([]history, n)
 	for i := range t.Record.Faults {

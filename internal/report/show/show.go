@@ -39,8 +39,9 @@ type Run struct {
 	Steps    []Step    `json:"steps"`
 	Left     int       `json:"left,omitempty"` // events behind the last step, which a page has no room for
 	Cells    []Cell    `json:"cells"`
-	Laws     []Law     `json:"laws"` // the broken ones, the gravest first
-	Kept     []string  `json:"kept"` // the others
+	Laws     []Law     `json:"laws"`               // the broken ones, the gravest first
+	Kept     []string  `json:"kept"`               // the others
+	Unjudged []string  `json:"unjudged,omitempty"` // laws that cannot be observed on a real lock
 	Claims   []Claim   `json:"claims"`
 	Wrong    string    `json:"wrong,omitempty"` // how many claims fail or are undecided, if any does
 	// Open is the step to begin with: where the gravest law breaks, else the one by which a claim fails, else the first one.
@@ -106,7 +107,7 @@ type Law struct {
 // Claim is an expect of the file.
 type Claim struct {
 	Text string `json:"text"`
-	Word string `json:"word"` // how it came out: ok, FAILS, VACUOUS, UNDECIDED or unchecked
+	Word string `json:"word"` // how it came out: ok, FAILS, VACUOUS, UNDECIDED, unchecked or not judged
 	OK   bool   `json:"holds"`
 	Says string `json:"says,omitempty"` // why it does not hold
 	Line int    `json:"line"`

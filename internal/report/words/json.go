@@ -16,12 +16,13 @@ const JsonVersion = 1
 
 // File is the JSON of a file: what it says about itself, and an object for each of its blocks.
 type File struct {
-	Dlock    int    `json:"dlock"`
-	File     string `json:"file"`
-	Scenario string `json:"scenario"`
-	About    string `json:"about"`
-	Unit     string `json:"unit,omitempty"` // of all times; absent for ticks
-	Runs     []any  `json:"runs"`           // jsonRun, jsonSweep and jsonExplore
+	Dlock    int      `json:"dlock"`
+	File     string   `json:"file"`
+	Scenario string   `json:"scenario"`
+	About    string   `json:"about"`
+	Unit     string   `json:"unit,omitempty"` // of all times; absent for ticks
+	Runs     []any    `json:"runs"`           // jsonRun, jsonSweep and jsonExplore
+	NotRun   []NotRun `json:"not-run,omitempty"`
 	// Diagnostics is there only for a script that cannot be run.
 	Diagnostics []Diagnostic `json:"diagnostics,omitempty"`
 }

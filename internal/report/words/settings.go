@@ -15,6 +15,9 @@ func Headline(r *study.Run) string {
 		}
 		parts = append(parts, v.Name+" "+SettingText(v))
 	}
+	if r.Real != nil {
+		parts = realHeadline(r)
+	}
 	for _, v := range r.Settings {
 		if v.Name == "horizon" && r.SetsHorizon {
 			parts = append(parts, "horizon "+v.Text())
