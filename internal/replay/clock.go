@@ -89,6 +89,15 @@ func (c *clock) ttl(n engine.Tick) time.Duration {
 	return c.roundTTL(d)
 }
 
+// queuedTTL is ttl for an acquire that may be granted between two ticks. Such a grant counts for the later one, so its lease must be longer.
+func (c *clock) queuedTTL(n engine.Tick, wait bool) time.Duration {
+	d := c.length(n)
+	if !wait && !c.millis { // a library's retries stay close to the ticks
+		d -= c.tick / 4
+	}
+	return max(c.ttl(n), d.Truncate(c.ttlStep))
+}
+
 func (c *clock) roundTTL(d time.Duration) time.Duration {
 	return (max(d, c.minTTL) + c.ttlStep - 1).Truncate(c.ttlStep)
 }

@@ -44,7 +44,7 @@ func (d *driver) startLease(pr *process, r *request, by time.Time) {
 	key := holdingOf(pr, &r.op)
 	delete(d.leases, key)
 	if ttl := ttlOf(d.p, r.step); ttl > 0 {
-		d.leases[key] = lease{d.now + ttl, by.Add(d.clock.ttl(ttl) + expiryMargin)}
+		d.leases[key] = lease{d.now + ttl, by.Add(r.ttl + expiryMargin)}
 	}
 }
 

@@ -120,7 +120,7 @@ func (d *driver) noteHits() {
 		what := ""
 		for i, rule := range f.rules {
 			if hits := rule.Hits(); len(hits) > 0 {
-				hit, what = append(hit, f.servers[i]), cmp.Or(what, describe(&hits[0]))
+				hit, what = append(hit, f.servers[i]), cmp.Or(what, d.describe(&hits[0]))
 			} else {
 				missed = append(missed, f.servers[i])
 			}
@@ -136,7 +136,10 @@ func (d *driver) noteHits() {
 	}
 }
 
-func describe(h *proxy.Hit) string {
+func (d *driver) describe(h *proxy.Hit) string {
+	if !d.lock.adapter.Server.Replies {
+		return "all messages in that direction while it lasted"
+	}
 	if h.Direction == proxy.Replies {
 		return fmt.Sprintf("the reply %.24q to %.40q", h.Text, h.Request)
 	}

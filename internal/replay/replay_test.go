@@ -87,6 +87,7 @@ var stories = []struct {
 	{name: "library retries", text: `at 0 A acquire ttl 4; at 1 B acquire ttl 2 retry every 1 {; +1 write "B"; }; at 1 C acquire ttl 2 retry every 1 tries 2`, end: 5},
 	{name: "engine retries", text: `at 0 A acquire ttl 4; at 1 B acquire ttl 2 retry every 1 {; +1 write "B"; }`, capabilities: "check", end: 5},
 	{name: "waits", text: `waiting queue; at 0 A acquire ttl 9; at 1 B acquire ttl 9 wait until 2; at 1 C acquire ttl 9 wait; at 4 A release`, end: 4},
+	{name: "chain of expiries", text: `waiting queue; at 0 A acquire ttl 2; at 1 B acquire ttl 3 wait; at 3 C acquire ttl 2 wait`, end: 5},
 	{name: "library renews", text: `at 0 A acquire ttl 3 watchdog every 1; at 5 B acquire ttl 3`, end: 5},
 	{name: "engine renews", text: `at 0 A acquire ttl 3 watchdog every 1; at 5 B acquire ttl 3`, capabilities: "renew", note: "dlock sends the renewals", end: 5},
 	{name: "lost lock", text: `at 0 A acquire ttl 3 watchdog every 2 {; +1 pause until 4; } when lost {; +1 write "lost"; }`, end: 5},

@@ -14,6 +14,7 @@ type request struct {
 	word      string
 	op        engine.Op // as it was sent
 	step      *engine.Step
+	ttl       time.Duration
 	sent      time.Time
 	prompt    bool // it has no reason to block
 	hindered  bool // it has a reason now, and not just an earlier fault
@@ -69,7 +70,13 @@ func (d *driver) send(o *engine.Op) {
 			earlier.overtaken = earlier.overtaken || earlier.op.Sent.Tick == d.now && other != pr
 		}
 	}
-	d.call(pr, r, d.encode(o, s))
+	switch {
+	case d.mayQueue(r) && d.lock.libraryPersists(s):
+		r.ttl = d.clock.queuedTTL(ttlOf(d.p, s), s.Wait)
+	case o.Verb != engine.Release:
+		r.ttl = d.clock.ttl(ttlOf(d.p, s))
+	}
+	d.call(pr, r, d.encode(o, s, r.ttl))
 	if r.answer == nil && s.Messages.Len() > 0 { // the lease may be running while its reply is delayed
 		d.startLease(pr, r, time.Now())
 	}
@@ -119,14 +126,11 @@ func (d *driver) call(pr *process, r *request, wire adapter.Request) {
 	}
 }
 
-func (d *driver) encode(o *engine.Op, s *engine.Step) adapter.Request {
+func (d *driver) encode(o *engine.Op, s *engine.Step, ttl time.Duration) adapter.Request {
 	ms := func(n engine.Tick) int64 { return d.clock.length(n).Milliseconds() }
-	r := adapter.Request{Op: o.Verb.String()}
+	r := adapter.Request{Op: o.Verb.String(), TTLMS: ttl.Milliseconds()}
 	if !o.Verb.OfSession() {
 		r.Lock = lockName(d.p, o.Lock)
-	}
-	if o.Verb != engine.Release {
-		r.TTLMS = d.clock.ttl(ttlOf(d.p, s)).Milliseconds()
 	}
 	switch o.Verb {
 	case engine.Connect:
