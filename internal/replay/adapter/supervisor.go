@@ -67,7 +67,8 @@ func supervise(nobody bool, stopSignal syscall.Signal, argv []string) {
 			s.reap()
 		case crashed := <-crash:
 			if crashed {
-				killDescendants()
+				// A crash must fit in a tick, so skip older processes. If ids have wrapped, killAll finds the rest.
+				killDescendants(s.pid)
 			}
 			if crashed || stopSignal == 0 {
 				return
@@ -136,7 +137,11 @@ func (s *supervisor) killAll() {
 		select {
 		case <-s.childExit:
 		case <-scan:
-			killDescendants()
+			if s.pid == 0 {
+				killDescendants(0)
+			} else {
+				_ = syscall.Kill(s.pid, syscall.SIGKILL) // it may have left its group
+			}
 		}
 	}
 }

@@ -13,4 +13,4 @@ func self() (string, error) { return os.Executable() }
 
 func adoptOrphans(*syscall.SysProcAttr) {}
 
-func killDescendants() {}
+func killDescendants(int) {}

@@ -23,30 +23,37 @@ func adoptOrphans(child *syscall.SysProcAttr) {
 	child.Pdeathsig = syscall.SIGKILL
 }
 
-// killDescendants stops all descendants before it kills any, so that none reacts to another's death:
-// a Postgres backend would release its locks.
-func killDescendants() {
+// killDescendants kills the descendants whose ids are at least from. It stops all before it kills any,
+// so that none reacts to another's death: a Postgres backend would release its locks.
+func killDescendants(from int) {
 	children := map[int][]int{}
 	entries, _ := os.ReadDir("/proc")
 	for _, entry := range entries {
-		if pid, err := strconv.Atoi(entry.Name()); err == nil {
+		if pid, err := strconv.Atoi(entry.Name()); err == nil && pid >= from {
 			parent := parentOf(pid)
 			children[parent] = append(children[parent], pid)
 		}
 	}
-	var stopped []*os.Process
-	for queue := []int{os.Getpid()}; len(queue) > 0; queue = queue[1:] {
+	own := children[os.Getpid()] // their ids cannot be reused until we reap them
+	for _, pid := range own {
+		_ = syscall.Kill(pid, syscall.SIGSTOP)
+	}
+	var others []*os.Process
+	for queue := own; len(queue) > 0; queue = queue[1:] {
 		for _, pid := range children[queue[0]] {
 			// The handle is a pidfd, so checking the parent after taking it rules out a reused id.
 			if p, err := os.FindProcess(pid); err == nil && parentOf(pid) == queue[0] {
 				_ = p.Signal(syscall.SIGSTOP)
-				stopped, queue = append(stopped, p), append(queue, pid)
+				others, queue = append(others, p), append(queue, pid)
 			}
 		}
 	}
-	for _, p := range stopped {
+	for _, p := range others {
 		_ = p.Kill()
 		_ = p.Release()
+	}
+	for _, pid := range own {
+		_ = syscall.Kill(pid, syscall.SIGKILL)
 	}
 }
 
