@@ -76,6 +76,11 @@ func exerciseLease(t *testing.T, a *adapter.Adapter, servers ...string) {
 }
 
 func TestNewAdapterWorksOutsideTheCheckout(t *testing.T) {
+	// Keep the build out of the user's cache, without recompiling Go's standard library.
+	if cache, err := exec.CommandContext(t.Context(), "go", "env", "GOCACHE").Output(); err == nil {
+		t.Setenv("GOCACHE", strings.TrimSpace(string(cache)))
+	}
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	for language, program := range map[string]string{"go": "go", "python": "python3", "node": "node"} {
 		t.Run(language, func(t *testing.T) {
 			dir := filepath.Join(t.TempDir(), "locks", "my löck")
