@@ -11,8 +11,7 @@ import (
 )
 
 // firstDifference compares each client's events on their own, since the order of two clients within a tick is a race.
-// Nothing is known of the replay after end.
-func firstDifference(model, replayed *engine.Record, end, tolerance engine.Tick) *study.Deviation {
+func firstDifference(model, replayed *engine.Record, tolerance engine.Tick) *study.Deviation {
 	want, got := clientEvents(model), clientEvents(replayed)
 	var first *study.Deviation
 	for _, client := range model.Program.Clients {
@@ -24,7 +23,7 @@ func firstDifference(model, replayed *engine.Record, end, tolerance engine.Tick)
 		if len(g) == 0 || len(w) > 0 && w[0].Tick < g[0].Tick {
 			earlier = w
 		}
-		if len(earlier) > 0 && engine.Tick(earlier[0].Tick) <= end && (first == nil || engine.Tick(earlier[0].Tick) < first.Tick) {
+		if len(earlier) > 0 && (first == nil || engine.Tick(earlier[0].Tick) < first.Tick) {
 			first = &study.Deviation{Tick: engine.Tick(earlier[0].Tick), Client: client, Line: earlier[0].Line, Real: describe(client, g), Model: describe(client, w)}
 		}
 	}

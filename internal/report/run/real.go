@@ -73,7 +73,7 @@ func (t *Teller) explainAnswer(e *engine.Event, h *Happening) {
 	case engine.Denied:
 		if a := facts.At(t.Record.Attempts, e.Index); e.Verb == engine.Acquire && a != nil && a.GaveUp {
 			h.Why = "an error or no answer: the result is unknown"
-		} else if e.Verb == engine.Acquire && a != nil && t.Record.Trials[a.Trial].End == engine.TrialHorizon {
+		} else if e.Verb == engine.Acquire && slices.ContainsFunc(t.Record.Trials, func(tr engine.Trial) bool { return tr.End == engine.TrialHorizon && tr.Ended == e.At }) {
 			h.Why = "still asking when the replay ends"
 		}
 	}
@@ -149,14 +149,14 @@ func RealNotes(r *study.Real) []string {
 
 // RealJSON is what JSON adds for a run on a real lock.
 type RealJSON struct {
-	Adapter    string            `json:"adapter"`
-	Library    string            `json:"library"`
-	TickMillis int64             `json:"tick-ms"`
-	Tokens     bool              `json:"tokens"`
-	Confirmed  bool              `json:"confirmed"`
-	Model      string            `json:"model"`
+	Adapter    string           `json:"adapter"`
+	Library    string           `json:"library"`
+	TickMillis int64            `json:"tick-ms"`
+	Tokens     bool             `json:"tokens"`
+	Confirmed  bool             `json:"confirmed"`
+	Model      string           `json:"model"`
 	Difference *study.Deviation `json:"difference"`
-	Notes      []string          `json:"notes"`
+	Notes      []string         `json:"notes"`
 }
 
 // RealObject returns the JSON of a replay, or nil for a simulation.

@@ -25,7 +25,7 @@ type Cell struct{ Result, Why string }
 
 // Adapters returns the table of schedules and adapters, followed by each adapter's library and reasons.
 func Adapters(schedules []string, adapters []Adapter) *page.Page {
-	tones := map[string]page.Tone{Pass: page.Good, Fail: page.Bad, Skipped: page.Dim, Error: page.Bad}
+	tones := map[string]page.Tone{Fail: page.Bad, Skipped: page.Dim, Error: page.Bad}
 	p, head := &page.Page{}, []string{"schedule"}
 	for _, a := range adapters {
 		head = append(head, words.Name(a.Name))
