@@ -3,6 +3,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"log"
 	"net/url"
 	"strings"
@@ -39,7 +40,7 @@ func handle(r request) message {
 	case r.Op == "connect":
 		return connect(r)
 	case s == nil:
-		return unsupported("an etcd lock needs a session: connect first")
+		return unknown(errors.New("not connected"))
 	}
 	entry, _ := s.held.Load(r.Lock)
 	mutex, held := entry.(*concurrency.Mutex)

@@ -47,7 +47,7 @@ func handle(r request) message {
 	case r.Op == "connect" && s == nil:
 		return connect(ctx, r)
 	case s == nil:
-		return unsupported("an advisory lock needs a session: connect first")
+		return unknown(errors.New("not connected"))
 	}
 	s.Lock()
 	defer s.Unlock()
@@ -90,17 +90,20 @@ func connect(ctx context.Context, r request) message {
 	}
 	s := &session{conn: conn, modes: map[string][]string{}}
 	current.Store(s)
-	if r.Keepalive > 0 {
-		go s.keepAlive(ctx, r.Keepalive.duration())
+	if r.Keepalive > 0 && r.TTL > 0 {
+		go s.keepAlive(ctx, r.Keepalive.duration(), r.TTL.duration())
 	}
 	return outcome("connected")
 }
 
-func (s *session) keepAlive(ctx context.Context, period time.Duration) {
+// keepAlive pings the server. pgx closes the connection if a ping takes a third of the ttl.
+func (s *session) keepAlive(ctx context.Context, period, ttl time.Duration) {
 	for open := true; open; {
 		time.Sleep(period)
 		s.Lock()
-		s.ask(ctx, "renewed", "lost", "select true")
+		ping, cancel := context.WithTimeout(ctx, ttl/3)
+		s.ask(ping, "renewed", "lost", "select true")
+		cancel()
 		open = !s.conn.IsClosed()
 		s.Unlock()
 	}

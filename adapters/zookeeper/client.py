@@ -97,7 +97,7 @@ class Adapter:
             self.session.expired = False
             return {"outcome": "connected"}
         if not self.session:
-            raise NotImplementedError("a ZooKeeper lock needs a session: connect first")
+            raise ConnectionError("not connected")
         return {"outcome": self.session.handle(request)}
 
     def answer(self, request: Message) -> None:
