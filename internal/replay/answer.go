@@ -63,7 +63,11 @@ func (d *driver) date(m *message) engine.Tick {
 	case m.request != nil && !d.mayQueue(m.request) && m.At.Sub(m.request.sent) < d.clock.tick/3: // it did not block, but was sent late
 		return d.now
 	}
-	return max(d.now, d.clock.tickOf(m.At))
+	tick := d.clock.tickOf(m.At)
+	if d.drifted(m, tick) {
+		tick--
+	}
+	return max(d.now, tick)
 }
 
 // examine handles the answers that are more than an outcome.
@@ -80,7 +84,11 @@ func (d *driver) examine(m *message) {
 		}
 	case m.Outcome == "granted" && d.lock.Tokens && m.Token == 0:
 		d.fail(m.from.Errorf("has the capability `tokens`, but granted a lock without a token"))
-	case r.prompt, r.hindered:
+	case d.slowedDown(m):
+		d.doubt("the retries of %s fell behind on a busy machine", r.name)
+	case r.prompt:
+		d.slowest = max(d.slowest, m.At.Sub(r.sent))
+	case r.hindered:
 	case m.tick > r.op.Sent.Tick && m.At.Sub(r.sent) < d.clock.tick:
 		d.doubt("%s took %v", r.name, m.At.Sub(r.sent).Round(time.Millisecond))
 	case r.overtaken && m.tick == r.op.Sent.Tick:

@@ -32,13 +32,14 @@ type driver struct {
 	world    engine.World
 	rec      *engine.Record
 	now      engine.Tick
-	deadline time.Time    // for the work that is due now
-	news     engine.Tick  // when something last happened that is no mere repetition
-	applied  int          // events of the record whose faults were injected
-	current  *engine.Step // the last one that had its turn
-	unsent   []int32      // operations
-	inbox    []message    // received, and not yet given to the engine
-	timers   []timer      // in order
+	deadline time.Time     // for the work that is due now
+	slowest  time.Duration // the longest prompt request or oversleep, as a measure of the load
+	news     engine.Tick   // when something last happened that is no mere repetition
+	applied  int           // events of the record whose faults were injected
+	current  *engine.Step  // the last one that had its turn
+	unsent   []int32       // operations
+	inbox    []message     // received, and not yet given to the engine
+	timers   []timer       // in order
 	faults   []*messageFault
 	leases   map[holding]lease
 	notes    []string
@@ -101,6 +102,7 @@ func (d *driver) step() bool {
 		// Short sleeps reveal a stalled machine, on which the library may have missed a renewal.
 		wake := time.Now().Add(min(wait, d.clock.tolerance()))
 		d.receive(wake)
+		d.slowest = max(d.slowest, time.Since(wake))
 		d.checkTime(wake.Add(d.clock.tolerance()))
 		return true
 	}

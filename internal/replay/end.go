@@ -31,7 +31,8 @@ func (d *driver) end() engine.Tick {
 		}
 	}
 	for _, pr := range d.clients {
-		if until := d.world.Clients[pr.client].PausedUntil; pr.paused && until <= d.model.Last {
+		unread := slices.ContainsFunc(d.inbox, func(m message) bool { return m.from == pr })
+		if until := d.world.Clients[pr.client].PausedUntil; pr.paused && (unread || len(pr.pending) > 0 || until <= d.model.Last) {
 			end = max(end, until)
 		}
 		end = max(end, d.awaitsAnswer(pr), d.awaitsLoss(pr))

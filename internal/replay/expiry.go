@@ -43,7 +43,7 @@ func (d *driver) trackLease(m *message, outcome engine.Outcome) {
 func (d *driver) startLease(pr *process, r *request, by time.Time) {
 	key := holdingOf(pr, &r.op)
 	delete(d.leases, key)
-	if ttl := ttlOf(d.p, r.step); ttl > 0 {
+	if ttl := ttlOf(d.p, r.step); ttl > 0 && (d.clock.millis || !d.lock.libraryRenews(r.step)) {
 		d.leases[key] = lease{d.now + ttl, by.Add(r.ttl + expiryMargin)}
 	}
 }

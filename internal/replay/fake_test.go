@@ -171,6 +171,9 @@ func (c *fakeClient) acquire(r adapter.Request) (outcome string, token int) {
 		if token > 0 || next == 0 || try == r.Tries || r.TimeoutMS > 0 && time.Since(start) > millis(r.TimeoutMS-r.RetryMS) {
 			return outcome, token
 		}
+		if c.quirk == "drift" {
+			next += c.hello.TickMS / 2
+		}
 		time.Sleep(time.Until(start.Add(millis(next))))
 	}
 }

@@ -2,7 +2,7 @@
 // requests go to an adapter's processes.
 //
 // Reading order: check.go (what can be replayed), clock.go (time), cluster.go (processes), driver.go (the event loop), request.go and
-// answer.go (the protocol), fault.go, end.go.
+// answer.go (the protocol), expiry.go and drift.go (dating answers), fault.go and message.go (faults), end.go.
 package replay
 
 import (

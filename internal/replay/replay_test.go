@@ -85,6 +85,7 @@ var stories = []struct {
 	{name: "expiry", text: `at 0 A acquire ttl 3; at 2 B acquire ttl 3; at 3 B acquire ttl 3; at 4 A renew ttl 3; at 4 B check; at 4 A release`, end: 4},
 	{name: "fenced pause", text: `fencing on; at 0 A acquire ttl 2 {; +0 read; +1 pause for 3; +2 append "A"; }; at 2 B acquire ttl 5 {; +1 append "B"; }`, end: 4},
 	{name: "library retries", text: `at 0 A acquire ttl 4; at 1 B acquire ttl 2 retry every 1 {; +1 write "B"; }; at 1 C acquire ttl 2 retry every 1 tries 2`, end: 5},
+	{name: "drifting retries", text: `at 0 A acquire ttl 5; at 1 B acquire ttl 2 retry every 2`, quirk: "drift", end: 5},
 	{name: "engine retries", text: `at 0 A acquire ttl 4; at 1 B acquire ttl 2 retry every 1 {; +1 write "B"; }`, capabilities: "check", end: 5},
 	{name: "waits", text: `waiting queue; at 0 A acquire ttl 9; at 1 B acquire ttl 9 wait until 2; at 1 C acquire ttl 9 wait; at 4 A release`, end: 4},
 	{name: "chain of expiries", text: `waiting queue; at 0 A acquire ttl 2; at 1 B acquire ttl 3 wait; at 3 C acquire ttl 2 wait`, end: 5},
