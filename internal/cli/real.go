@@ -19,8 +19,9 @@ import (
 
 // realFlags select real locks in place of the simulation.
 type realFlags struct {
-	dirs []string
-	cut  string
+	dirs    []string
+	cut     string
+	partial bool // a refused run is mentioned, and is no error
 	judge.Options
 }
 
@@ -104,14 +105,23 @@ func (a *app) replay(ctx context.Context, j *judge.Judge, plans []*judge.Plan, e
 	})
 }
 
-// reportRefusals reports the refused runs of a file that was named itself, once each. In a folder they are only skipped.
-func (a *app) reportRefusals(j *judge.Judge, in input, plan *judge.Plan) {
+// reportRefusals reports each refused run once. That is an error in a file that was named itself; in a folder, the output lists them.
+func (a *app) reportRefusals(j *judge.Judge, in input, plan *judge.Plan, partial bool) {
 	for _, n := range plan.Refused() {
-		if in.root == "" && !slices.Contains(a.refusals, n) {
-			a.refusals = append(a.refusals, n)
-			a.fail(fmt.Errorf("%s cannot run on %s: %s", display.Block(in.name, n.Name), j.Name, n.Reason))
+		if in.root != "" && !partial || slices.Contains(a.refusals, n) {
+			continue
 		}
+		a.refusals = append(a.refusals, n)
+		code := unusable
+		if partial {
+			code = ok
+		}
+		a.fail(failf(code, "%s cannot run on %s: %s", display.Block(in.name, n.Name), j.Name, n.Reason))
 	}
+}
+
+func hasRun(file *study.File) bool {
+	return slices.ContainsFunc(file.Items, func(it study.Item) bool { return it.Run != nil })
 }
 
 // replayFiles replays the runs of files, or only the named run, and hands the results to show in order.
@@ -150,7 +160,7 @@ func (a *app) replayFiles(ctx context.Context, found []input, over []compile.Ove
 		plan, ds := j.Plan(s.script, over, func(name string) bool { return run == "" || name == run })
 		if a.diagnose(s, ds) {
 			plans[i] = plan
-			a.reportRefusals(j, inputs[i], plan)
+			a.reportRefusals(j, inputs[i], plan, on.partial)
 		}
 	}
 	replayed := false
@@ -159,8 +169,8 @@ func (a *app) replayFiles(ctx context.Context, found []input, over []compile.Ove
 			a.fail(fmt.Errorf("%s: %w", display.Path(sources[i].name), err))
 			return true
 		}
-		replayed = replayed || slices.ContainsFunc(file.Items, func(it study.Item) bool { return it.Run != nil })
-		a.reportRefusals(j, inputs[i], plans[i])
+		replayed = replayed || hasRun(file)
+		a.reportRefusals(j, inputs[i], plans[i], on.partial)
 		a.judge(sources[i].name, file, on.Strict)
 		show(sources[i], file)
 		return true

@@ -42,7 +42,7 @@ func TestCommandsOnARealLock(t *testing.T) {
 		code status
 		want []string
 	}{
-		{"run s/fails.dlk", refuted, []string{"on open v1, fencing off", "Real: B acquire granted at 1", "second replay confirmed"}},
+		{"run s/fails.dlk", refuted, []string{"on open v1, fencing off", "(line 2): B acquire granted at 1", "second replay confirmed"}},
 		{"run s/good --json", ok, []string{`"overlap": null`, `"lost-update": 0`, `"idle": null`, `"leases": []`, `"not-run": [`, `"not-judged": "it needs`}},
 		{"run s/good/none/refused.dlk", unusable, []string{"cannot run on open: line 2: `check`"}},
 		{"test s/good", ok, []string{"skip s/good/none/refused.dlk not run: line 2: `check`", "1 script passed, 2 skipped; 1 claim judged, 2 not judged"}},
@@ -52,7 +52,8 @@ func TestCommandsOnARealLock(t *testing.T) {
 		{"test s/good/none/hidden.dlk s/good/passes.dlk", refuted, []string{"no claim was judged"}},
 		{"test s/good/none/refused.dlk", unusable, []string{"line 2: `check`"}},
 		{"matrix s --on ./open --markdown", ok, []string{"FAIL", "| pass | pass |", "| skipped | skipped |", "open v1"}},
-		{"report s/good/passes.dlk", ok, []string{"on open v1", "not judged"}},
+		{"report s/good/none/refused.dlk", unusable, []string{"line 2: `check`", "nothing to report"}},
+		{"report s/good", ok, []string{"refused.dlk cannot run on open", "on open v1", "not judged"}},
 		{"test s --update", unusable, []string{"--update is about the simulation"}},
 		{"run s/fails.dlk --source", unusable, []string{"--source is about the simulation"}},
 		{"run s --on open", unusable, []string{"--on can be given once"}},

@@ -23,7 +23,7 @@ import (
 
 func (a *app) reportCommand() *cobra.Command {
 	var over overrides
-	var on realFlags
+	on := realFlags{partial: true} // there is no --run to avoid a refused run
 	var out string
 	var ask, force bool
 	cmd := &cobra.Command{
@@ -68,6 +68,10 @@ searched for that, as by dlock explore.`,
 func (a *app) report(ctx context.Context, found []input, over []compile.Override, on *realFlags, ask bool, out string) error {
 	var all []web.File
 	add := func(s *source, file *study.File) {
+		if on.given() && !hasRun(file) {
+			a.eprintf("dlock: %s is left out, since none of its blocks has a result\n", display.Path(s.name))
+			return
+		}
 		var text strings.Builder
 		if err := report.HTML(&text, file, words.Options{Full: a.full}); err != nil {
 			a.fail(err)
@@ -90,6 +94,9 @@ func (a *app) report(ctx context.Context, found []input, over []compile.Override
 		return err
 	}
 	if len(all) == 0 {
+		if on.given() && a.worst == inconclusive {
+			return nil
+		}
 		return errors.New("there is nothing to report")
 	}
 	var b bytes.Buffer

@@ -66,7 +66,7 @@ func (a *app) replayTests(ctx context.Context, j *judge.Judge, found []input, fi
 		if plan := a.planTest(j, v, filter); !v.skipped {
 			results, plans = append(results, v), append(plans, plan)
 			if named {
-				a.reportRefusals(j, in, plan)
+				a.reportRefusals(j, in, plan, false)
 			}
 		}
 	}

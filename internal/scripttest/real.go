@@ -57,7 +57,7 @@ func (r *Result) noteReplay(replay *study.Run) {
 		for _, text := range run.RealNotes(replay.Real) {
 			note(text)
 		}
-	} else if replay.Real.Difference != nil {
+	} else if replay.Real.OutcomeDifference != nil {
 		note(run.Comparison(replay.Real))
 	}
 }

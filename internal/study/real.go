@@ -31,6 +31,8 @@ type Real struct {
 	Confirmed        bool   // a second replay failed in the same way
 	Model            string // what it was compared with: "profile etcd" or "the simulation"; "" if that reached a limit
 	Difference       *Deviation
+	// OutcomeDifference ignores times, since a slightly late answer would hide a wrong one after it.
+	OutcomeDifference *Deviation
 }
 
 // Deviation is the first event at which a real lock departs from its model.

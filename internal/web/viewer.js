@@ -249,12 +249,10 @@ class Viewer {
     this.laws.replaceChildren(...this.runs.map((run, r) => {
       const laws = run.laws.map((law, i) => ({...law, number: i + 1})).filter((law) => law.step <= steps[r]);
       const kept = [...run.laws.filter((law) => law.step > steps[r]).map((law) => law.name), ...run.kept];
-      const label = laws.length > 0 ? 'Kept' : 'All kept';
-      const unjudged = run.unjudged ? [make('p', {class: 'kept'}, `Not judged: ${run.unjudged.join(', ')}`)] : [];
       return make('section', {}, make('h2', {}, this.runs.length > 1 ? `Laws so far, ${named(run)}` : 'Laws so far'),
         make('ul', {}, ...laws.map((law) => make('li', {class: law.kind + (law.step === steps[r] ? ' changed' : '')},
           make('span', {class: 'flag'}, String(law.number)), make('strong', {}, law.name), ' ', ...worded(this.quiz?.open() ? '' : law.says)))),
-        make('p', {class: 'kept'}, `${run.unjudged ? 'No violation seen' : label}: ${kept.sort().join(', ')}`), ...unjudged);
+        make('p', {class: 'kept'}, `${run.unjudged ? `Not judged: ${run.unjudged.join(', ')}. No violation seen` : laws.length > 0 ? 'Kept' : 'All kept'}: ${kept.sort().join(', ')}`));
     }));
   }
 

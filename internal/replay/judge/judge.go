@@ -187,6 +187,7 @@ func (j *Judge) once(ctx context.Context, p *study.Prepared) (*study.Run, error)
 		Tokens: j.tokens, Serverless: j.serverless, Laws: laws, Notes: res.Notes}
 	if model := engine.Run(p.Program); model.Limit == engine.NoLimit {
 		on.Model, on.Difference = "the simulation", firstDifference(model, res.Record, tolerance)
+		on.OutcomeDifference = firstDifference(model, res.Record, engine.Forever)
 		if p.Profile != "" {
 			on.Model = "profile " + p.Profile
 		}

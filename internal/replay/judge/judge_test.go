@@ -173,6 +173,17 @@ func TestFirstDifference(t *testing.T) {
 	}
 }
 
+func TestALateAnswerDoesNotHideAWrongOne(t *testing.T) {
+	lock := &fake{change: func(p *engine.Program) error {
+		p.Steps[0].At++
+		return expiresEarly(p)
+	}}
+	got := itemsOf(t, &Judge{lock: lock}, contended)[0].Run.Real
+	if got.Difference.Real != "A acquire granted at 1" || got.OutcomeDifference.Real != "B acquire granted at 3" {
+		t.Error(run.Comparison(got))
+	}
+}
+
 func TestBlocksThatAreNotRun(t *testing.T) {
 	j := &Judge{lock: &fake{}, settings: map[string]string{"servers": "1", "lock-delay": "1s"}}
 	items := itemsOf(t, j, contended+"run \"a\" {\n}\nrun \"b\" {\nat 1 s3 crash\n}\nsweep \"c\" over servers in 1, 3 {\n}\n")

@@ -126,10 +126,18 @@ func Comparison(r *study.Real) string {
 	switch d := r.Difference; {
 	case r.Model == "":
 		return "Not compared with the simulation, which reached a limit."
-	case d != nil:
-		return "First difference from " + r.Model + ", on line " + words.Number(d.Line) + ". Real: " + d.Real + ". Simulated: " + d.Model + "."
+	case d == nil:
+		return "The clients see the same outcomes as in " + r.Model + "."
+	case r.OutcomeDifference == nil:
+		return deviation("First difference from "+r.Model, d) + " Only times differ."
+	case *r.OutcomeDifference != *d:
+		return deviation("First difference from "+r.Model, d) + " " + deviation("First different outcome", r.OutcomeDifference)
 	}
-	return "The clients see the same outcomes as in " + r.Model + "."
+	return deviation("First difference from "+r.Model, r.Difference)
+}
+
+func deviation(title string, d *study.Deviation) string {
+	return title + " (line " + words.Number(d.Line) + "): " + d.Real + "; simulated: " + d.Model + "."
 }
 
 // RealNotes returns the paragraphs that follow the verdict of a replay; none for a simulation.
@@ -156,6 +164,7 @@ type RealJSON struct {
 	Confirmed  bool             `json:"confirmed"`
 	Model      string           `json:"model"`
 	Difference *study.Deviation `json:"difference"`
+	Outcome    *study.Deviation `json:"outcome-difference"`
 	Notes      []string         `json:"notes"`
 }
 
@@ -164,7 +173,7 @@ func RealObject(r *study.Real) *RealJSON {
 	if r == nil {
 		return nil
 	}
-	return &RealJSON{r.Adapter, r.Library, r.TickMillis, r.Tokens, r.Confirmed, r.Model, r.Difference, append([]string{}, r.Notes...)}
+	return &RealJSON{r.Adapter, r.Library, r.TickMillis, r.Tokens, r.Confirmed, r.Model, r.Difference, r.OutcomeDifference, append([]string{}, r.Notes...)}
 }
 
 // hideUnjudged replaces with null the numbers that were not observed, since 0 would read as "holds".

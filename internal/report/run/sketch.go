@@ -72,9 +72,7 @@ func newSketch(t *Teller) *sketch {
 			s.lanes = append(s.lanes, lane)
 		}
 	}
-	if t.Real == nil || !t.Real.Serverless {
-		s.serverLanes()
-	}
+	s.serverLanes()
 	return s
 }
 
@@ -136,6 +134,9 @@ func (s *sketch) serverLanes() {
 	places := map[string]int{}
 	for server := range stories {
 		story := stories[server].String()
+		if story == "" && t.Real != nil {
+			continue // an empty lane would suggest that the server had no lease
+		}
 		at, told := places[story]
 		if !told {
 			at = len(same)
