@@ -114,12 +114,14 @@ func prepare(s *dsl.Script, over []compile.Override) ([]*study.Prepared, dsl.Dia
 // maxRefusals is how many refusals of a run are spelled out.
 const maxRefusals = 5
 
-// refuse skips a block if there are refusals.
+// refuse skips a block if there are refusals. Each reason is given once, with its first line.
 func (b *block) refuse(refusals []replay.Refusal) {
 	var said []string
+	seen := map[string]bool{}
 	for _, r := range refusals {
-		if text := fmt.Sprintf("%s`%s`: %s", onLine(cmp.Or(r.Line, b.settingLine(r.Word))), r.Word, r.Reason); !slices.Contains(said, text) {
-			said = append(said, text)
+		if text := "`" + r.Word + "`: " + r.Reason; !seen[text] {
+			seen[text] = true
+			said = append(said, onLine(cmp.Or(r.Line, b.settingLine(r.Word)))+text)
 		}
 	}
 	if more := len(said) - maxRefusals; more > 0 {
