@@ -118,6 +118,9 @@ func (d *driver) deliver(m *message) {
 	d.disarmAfter(r)
 	if !o.Background && d.world.Ops[o.ID].Outcome != engine.Waiting {
 		d.news = d.now
+		if persists(r.step) && outcome != engine.Granted {
+			d.requireServers()
+		}
 	}
 	switch outcome {
 	case engine.Granted:

@@ -108,6 +108,9 @@ func (d *driver) step() bool {
 	}
 	d.now = next
 	if work == nil {
+		if slices.ContainsFunc(d.rec.Trials, func(t engine.Trial) bool { return t.End == engine.TrialOpen }) {
+			d.requireServers()
+		}
 		return false
 	}
 	d.extendDeadline(due)

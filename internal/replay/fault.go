@@ -137,9 +137,16 @@ func (d *driver) awaitServers() {
 func (d *driver) awaitServer(i int) {
 	for d.err == nil && d.isStarting(d.servers[i]) {
 		if time.Now().After(d.deadline) {
-			d.overrun("s%d was still starting; leave more time after its restart", i+1)
+			d.requireServers()
 		}
 		d.receive(time.Now().Add(time.Millisecond))
+	}
+}
+
+// requireServers reports an overrun if a restart is unfinished. A slow start must not be what keeps a client from the lock.
+func (d *driver) requireServers() {
+	if i := slices.IndexFunc(d.servers, d.isStarting); i >= 0 {
+		d.overrun("s%d was still starting; leave more time after its restart", i+1)
 	}
 }
 
