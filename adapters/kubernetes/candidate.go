@@ -46,7 +46,7 @@ func (c *candidate) configure(r request) (err error) {
 		LeaseDuration:   s.ttl,
 		RenewDeadline:   s.ttl * 2 / 3, // as in the usual 15s and 10s
 		RetryPeriod:     s.period,
-		ReleaseOnCancel: true, // the only way to release
+		ReleaseOnCancel: true, // the only way to release; a cut-off leader then stops a RenewDeadline later
 		Callbacks: leaderelection.LeaderCallbacks{
 			OnStartedLeading: func(term context.Context) {
 				select {
