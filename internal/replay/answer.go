@@ -89,9 +89,9 @@ func (d *driver) examine(m *message) {
 	case r.prompt:
 		d.slowest = max(d.slowest, m.At.Sub(r.sent))
 	case r.hindered:
-	case m.tick > r.op.Sent.Tick && m.At.Sub(r.sent) < d.clock.tick:
+	case m.tick > r.tick && m.At.Sub(r.sent) < d.clock.tick:
 		d.doubt("%s took %v", r.name, m.At.Sub(r.sent).Round(time.Millisecond))
-	case r.overtaken && m.tick == r.op.Sent.Tick:
+	case r.overtaken && m.tick == r.tick:
 		d.doubt("%s was overtaken by a later step", r.name)
 	}
 }
@@ -114,6 +114,7 @@ func (d *driver) deliver(m *message) {
 		m.Token = 0
 	}
 	d.world.Complete(d.now, o.ID, outcome, m.Token)
+	pr.connecting = pr.connecting && o.Verb != engine.Connect
 	d.trackLease(m, outcome)
 	d.disarmAfter(r)
 	if !o.Background && d.world.Ops[o.ID].Outcome != engine.Waiting {

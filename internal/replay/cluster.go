@@ -19,6 +19,7 @@ type process struct {
 	proxies []*proxy.Proxy
 
 	dead, paused bool
+	connecting   bool
 	disturbed    bool             // a fault hit it, so the library may be reconnecting
 	pending      map[int]*request // by id
 	grants       []int32          // by lock: the acquire that the library holds it for, or None

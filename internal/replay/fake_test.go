@@ -139,6 +139,9 @@ func (c *fakeClient) handle(r adapter.Request) (outcome string, token int) {
 	}
 	switch r.Op {
 	case "connect":
+		if c.quirk == "slow connect" {
+			time.Sleep(millis(2 * c.hello.TickMS))
+		}
 		return "connected", 0
 	case "disconnect":
 		return "released", 0

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"dlock/engine"
+	"dlock/internal/replay/proxy"
 )
 
 // injectFaults does to the processes what the engine has just recorded.
@@ -120,11 +121,26 @@ func (d *driver) crashServers(ctx context.Context, s *engine.Step) {
 		sv := d.servers[i]
 		sv.Kill()
 		if sv.down = s.Verb == engine.ServerCrash; !sv.down {
-			result := make(chan error, 1)
-			sv.starting = result
-			d.background.Go(func() { result <- sv.Restart(ctx, s.Restart != engine.RestartKept) })
+			d.restartServer(ctx, i, s.Restart != engine.RestartKept)
 		}
 	}
+}
+
+// restartServer keeps the clients away until the server is ready. A half-started one may accept a connection and never serve it.
+func (d *driver) restartServer(ctx context.Context, i int32, empty bool) {
+	var shields []*proxy.Fault
+	for _, pr := range d.processes {
+		shields = append(shields, pr.proxies[i].Span(proxy.Both, proxy.Close))
+	}
+	sv, result := d.servers[i], make(chan error, 1)
+	sv.starting = result
+	d.background.Go(func() {
+		err := sv.Restart(ctx, empty)
+		for _, shield := range shields {
+			shield.End()
+		}
+		result <- err
+	})
 }
 
 func (d *driver) awaitServers() {

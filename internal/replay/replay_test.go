@@ -111,6 +111,7 @@ var stories = []struct {
 	{name: "holding cut", text: `at 0 cut A; at 1 A acquire ttl 9; at 3 heal A`, want: "3 A granted = ", end: 3},
 	{name: "no answer", text: `at 0 A acquire ttl 2 arrives never; at 1 B acquire ttl 2; at 1 cut A`, want: "4 A unheard, 1 B granted = ", note: "no answer by the end", end: 4},
 	{name: "starvation", text: `at 0 A acquire ttl 3 watchdog every 1; at 1 B acquire ttl 3 retry every 1`, want: "0 A granted, 6 B denied = ", note: "still waiting", end: 6},
+	{name: "acquire behind its connect", text: `at 0 cut A; at 0 heal A; at 1 A connect ttl 9; at 1 A acquire`, quirk: "slow connect", want: "3 A connected, 3 A granted = ", end: 3},
 	{name: "wrong belief", text: `at 0 A acquire ttl 1; at 2 A write "A" if valid`, quirk: "always valid", want: "0 A granted, 2 A accepted = A", end: 2},
 	{name: "grant in a lost session", text: `waiting queue; at 0 A connect ttl 9; at 1 A acquire wait`, quirk: "grant after loss", want: "0 A connected, 1 A granted = ", end: 1},
 }

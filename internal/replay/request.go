@@ -15,6 +15,7 @@ type request struct {
 	op        engine.Op // as it was sent
 	step      *engine.Step
 	ttl       time.Duration
+	tick      engine.Tick // at which it left
 	sent      time.Time
 	prompt    bool // it has no reason to block
 	hindered  bool // it has a reason now, and not just an earlier fault
@@ -41,18 +42,26 @@ func (d *driver) Valid(client, lock int32) bool {
 	return r.answer != nil && r.answer.Outcome == "yes"
 }
 
+// sendRequests sends what the engine has asked for. A request stays behind its client's connect, since it needs the session.
 func (d *driver) sendRequests() {
+	var held []int32
 	for _, id := range d.unsent {
-		if d.err == nil {
-			d.send(&d.world.Ops[id])
+		o := &d.world.Ops[id]
+		switch pr := d.clients[o.Client]; {
+		case d.err != nil, pr.dead, o.Life != d.world.Clients[o.Client].Life:
+		case pr.connecting:
+			held = append(held, id)
+		default:
+			pr.connecting = o.Verb == engine.Connect
+			d.send(o)
 		}
 	}
-	d.unsent = d.unsent[:0]
+	d.unsent = held
 }
 
 func (d *driver) send(o *engine.Op) {
 	pr, s := d.clients[o.Client], &d.p.Steps[o.Step]
-	r := &request{op: *o, step: s}
+	r := &request{op: *o, step: s, tick: d.now}
 	if !o.Background {
 		if !persists(s) {
 			d.awaitServers()
@@ -67,7 +76,7 @@ func (d *driver) send(o *engine.Op) {
 	r.prompt = !pr.disturbed && !r.hindered
 	for _, other := range d.clients {
 		for _, earlier := range other.pending {
-			earlier.overtaken = earlier.overtaken || earlier.op.Sent.Tick == d.now && other != pr
+			earlier.overtaken = earlier.overtaken || earlier.tick == d.now && other != pr
 		}
 	}
 	switch {
@@ -113,7 +122,9 @@ func (d *driver) call(pr *process, r *request, wire adapter.Request) {
 	r.word, r.name, r.sent = wire.Op, d.p.Clients[pr.client]+"'s "+wire.Op, time.Now()
 	pr.pending[pr.Send(wire)] = r
 	if !r.prompt {
-		d.await(r, d.grace())
+		if d.await(r, d.grace()); !r.hindered {
+			d.await(r, d.grace()) // the answer is likely to come, so it gets most of the time
+		}
 		return
 	}
 	d.await(r, d.deadline.Add(d.lock.hang))
