@@ -37,7 +37,7 @@ func Program(t *testing.T, names ...string) string {
 			return path
 		}
 	}
-	missing(t, strings.Join(names, " or ")+" is not on the PATH")
+	Missing(t, strings.Join(names, " or ")+" is not on the PATH")
 	return ""
 }
 
@@ -45,7 +45,7 @@ func Program(t *testing.T, names ...string) string {
 func Node(t *testing.T, dir string) string {
 	t.Helper()
 	if _, err := os.Stat(filepath.Join(dir, "node_modules")); err != nil {
-		missing(t, "`npm ci` was not run in "+dir)
+		Missing(t, "`npm ci` was not run in "+dir)
 	}
 	return Program(t, "node")
 }
@@ -58,7 +58,8 @@ func Unix(t *testing.T, needs string) {
 	}
 }
 
-func missing(t *testing.T, what string) {
+// Missing skips a test that lacks a program, or fails it where DLOCK_TOOLS is "required".
+func Missing(t testing.TB, what string) {
 	t.Helper()
 	if os.Getenv("DLOCK_TOOLS") == "required" {
 		t.Fatal(what)
