@@ -182,7 +182,7 @@ linters:
       - linters: [forbidigo]
         path: ^cmd/[a-z-]+/main\.go$
       - linters: [forbidigo]
-        path: ^internal/testutil/
+        path: ^internal/(testutil|cli/templates)/
       - linters: [forbidigo]
         path: ^(engine|internal/sim)/
         text: lies open

@@ -7,6 +7,7 @@ import (
 	"dlock/engine"
 	"dlock/internal/testutil/effort"
 	"dlock/internal/testutil/randprog"
+	"dlock/internal/testutil/randtext"
 )
 
 // soundProgram returns a random program with policies whose lock is correct: one server, one client per owner id, and no faults but cuts
@@ -16,6 +17,8 @@ func soundProgram(seed uint64) *engine.Program {
 	p := randprog.New(seed, randprog.Settings|randprog.Policies|randprog.Renewals|randprog.Faults|extras[seed%4])
 	set := &p.Settings
 	set.Servers, set.Quorum, set.Judge, set.OwnerCheck, set.Horizon = 1, 1, engine.JudgeServer, true, 120
+	set.Margin = 0 // a reentrant acquire that the margin denies has still shortened the lease
+	shares := slices.ContainsFunc(p.Steps, func(s engine.Step) bool { return s.Shared })
 	clear(p.ServerIDs)
 	harmful := []engine.Verb{engine.Pause, engine.Assume, engine.Check, engine.ServerRestart, engine.ServerRevoke}
 	for i := range p.Steps {
@@ -24,6 +27,8 @@ func soundProgram(seed uint64) *engine.Program {
 			s.Verb = engine.ResourceForget
 		}
 		s.Owner, s.Steal, s.Servers = s.Client, false, engine.Span{}
+		// A renewal does not tell a client that asks in both modes which of them it has.
+		s.Shared = shares && s.Verb == engine.Acquire && s.Client > 0
 		s.TTL = max(s.TTL, 1) // a lease of no tick is over before its client hears of it
 	}
 	return p
@@ -41,7 +46,7 @@ func TestADeadlineWithinTheTTLPreventsDoubleBelief(t *testing.T) {
 		rep := Judge(engine.Run(p))
 		for _, law := range []Law{Overlap, DoubleHold, DoubleBelief} {
 			if rep.Counts[law] > 0 {
-				t.Errorf("seed %d: %v", seed, law)
+				t.Errorf("seed %d: %v\n%s", seed, law, randtext.Write(p, false))
 			}
 		}
 	}

@@ -22,20 +22,24 @@ type TopicGroup struct {
 	Names []string
 }
 
-var topicGroups = []struct {
+type topicKind struct {
 	name, kind string // kind stands before what a page says
 	list       []topic
-}{
-	{"laws", "law", lawTopics},
-	{"verbs", "verb", verbTopics()},
-	{"after a verb", "after a verb", slices.Concat(suffixTopics, numberSuffixTopics())},
-	{"outcomes", "outcome", outcomeTopics},
-	{"settings", "setting", settingTopics()},
-	{"profiles", "profile", profileTopics()},
-	{"lines", "line", lineTopics},
-	{"claims", "claim", claimTopics},
-	{"ideas", "idea", ideaTopics},
 }
+
+var topicGroups = sync.OnceValue(func() []topicKind {
+	return []topicKind{
+		{"laws", "law", lawTopics},
+		{"verbs", "verb", verbTopics()},
+		{"after a verb", "after a verb", slices.Concat(suffixTopics, numberSuffixTopics())},
+		{"outcomes", "outcome", outcomeTopics},
+		{"settings", "setting", settingTopics()},
+		{"profiles", "profile", profileTopics()},
+		{"lines", "line", lineTopics},
+		{"claims", "claim", claimTopics},
+		{"ideas", "idea", ideaTopics},
+	}
+})
 
 // topicAliases are words that are told on the page of another one. The words of settings are added to them.
 var topicAliases = []habit{
@@ -70,7 +74,7 @@ var aliasOf = sync.OnceValue(func() map[string]string {
 // TopicGroups lists the words that have a page, by kind.
 func TopicGroups() []TopicGroup {
 	var out []TopicGroup
-	for _, g := range topicGroups {
+	for _, g := range topicGroups() {
 		group := TopicGroup{Name: g.name}
 		for _, t := range g.list {
 			group.Names = append(group.Names, t.name)
@@ -83,7 +87,7 @@ func TopicGroups() []TopicGroup {
 // TopicNames lists every word that has a page.
 func TopicNames() []string {
 	var out []string
-	for _, g := range topicGroups {
+	for _, g := range topicGroups() {
 		for _, t := range g.list {
 			out = append(out, t.name)
 		}
@@ -102,7 +106,7 @@ func TopicOf(words string) (CodePage, bool) {
 		if to := aliasOf()[name]; to != "" {
 			name = to
 		}
-		for _, g := range topicGroups {
+		for _, g := range topicGroups() {
 			for i := range g.list {
 				if g.list[i].name == name {
 					return g.list[i].page(g.kind), true

@@ -30,7 +30,7 @@ func TestTopicsAreWhole(t *testing.T) {
 			t.Errorf("two pages about %q", n)
 		}
 	}
-	for _, g := range topicGroups {
+	for _, g := range topicGroups() {
 		for _, x := range g.list {
 			for _, s := range strings.Fields(x.see) {
 				if !slices.Contains(names, s) || s == x.name {

@@ -31,7 +31,7 @@ func Vocabulary() []WordGroup {
 			group.Words = append(group.Words, Word{w, means})
 		}
 	}
-	for _, g := range topicGroups {
+	for _, g := range topicGroups() {
 		if g.name == "ideas" {
 			continue
 		}

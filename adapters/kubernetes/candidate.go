@@ -42,11 +42,10 @@ func (c *candidate) configure(r request) (err error) {
 	elected := make(chan context.Context)
 	c.settings, c.elected, c.lock = s, elected, observe(lease(c.name, s.owner))
 	c.elector, err = leaderelection.NewLeaderElector(leaderelection.LeaderElectionConfig{
-		Lock:            c.lock,
-		LeaseDuration:   s.ttl,
-		RenewDeadline:   s.ttl * 2 / 3, // as in the usual 15s and 10s
-		RetryPeriod:     s.period,
-		ReleaseOnCancel: true, // the only way to release; a cut-off leader then stops a RenewDeadline later
+		Lock:          c.lock,
+		LeaseDuration: s.ttl,
+		RenewDeadline: s.ttl * 2 / 3, // as in the usual 15s and 10s
+		RetryPeriod:   s.period,
 		Callbacks: leaderelection.LeaderCallbacks{
 			OnStartedLeading: func(term context.Context) {
 				select {
@@ -107,6 +106,7 @@ func (c *candidate) acquire(r request) message {
 	}
 }
 
+// release clears the holder itself. ReleaseOnCancel would do that, but also keeps a cut-off leader in office for a second RenewDeadline.
 func (c *candidate) release() message {
 	if !c.leading.Swap(false) {
 		return outcome("expired")
@@ -114,8 +114,16 @@ func (c *candidate) release() message {
 	c.Lock()
 	defer c.Unlock()
 	c.stop()
+	ctx, cancel := context.WithTimeout(context.Background(), c.ttl)
+	defer cancel()
+	record, _, err := c.lock.Get(ctx)
+	mine := err == nil && record.HolderIdentity == c.lock.Identity()
+	if mine {
+		record.HolderIdentity = ""
+		err = c.lock.Update(ctx, *record)
+	}
 	if c.lock.err != nil {
 		return unknown(c.lock.err)
 	}
-	return either(c.elector.GetLeader() == "", "released", "expired")
+	return either(mine && err == nil, "released", "expired")
 }

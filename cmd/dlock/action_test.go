@@ -35,7 +35,7 @@ func TestAction(t *testing.T) {
 	write("a.dlk", "at  0 A acquire ttl 5\n\nexpect at 0 A granted\n")
 	write("b.dlk", "at 0 A acquire ttl 5\n\nexpect at 0 A denied\n")
 	out, err := run("a.dlk b.dlk")
-	if err == nil || !strings.Contains(out, "::error file=b.dlk,line=3,") || !strings.Contains(out, "a.dlk\n::error title=dlock fmt::") {
+	if err == nil || !strings.Contains(out, "::error file=b.dlk,line=3,") || !strings.Contains(out, "a.dlk:1: the standard layout is `at 0 A acquire ttl 5`\n::error title=dlock fmt::") {
 		t.Errorf("a claim that fails, and a file with its own layout: %v\n%s", err, out)
 	}
 	if _, err := os.Stat(filepath.Join(dir, "result.xml")); err != nil {

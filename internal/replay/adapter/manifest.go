@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -113,7 +114,7 @@ func mentions(name string, commands ...[]string) bool {
 }
 
 // placeholder also matches a shell's ${name}, so that it can be left alone.
-var placeholder = regexp.MustCompile(`\$?\{[a-z][a-z0-9]*\}`)
+var placeholder = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\$?\{[a-z][a-z0-9]*\}`) })
 
 func checkCommand(key string, argv []string, required bool) error {
 	if len(argv) == 0 && required || len(argv) > 0 && argv[0] == "" {
@@ -127,7 +128,7 @@ func checkCommand(key string, argv []string, required bool) error {
 		if strings.ContainsAny(arg, " \n") {
 			continue // an inline script has braces of its own
 		}
-		for _, name := range placeholder.FindAllString(arg, -1) {
+		for _, name := range placeholder().FindAllString(arg, -1) {
 			if name[0] != '$' && !slices.Contains(known, name) {
 				return fmt.Errorf("%q cannot use %s; its placeholders are %s", key, name, strings.Join(known, ", "))
 			}
@@ -141,7 +142,7 @@ func (a *Adapter) expand(args []string, extra map[string]string) []string {
 	own := map[string]string{"{adapter}": a.Dir, "{build}": a.buildDir}
 	out := make([]string, len(args))
 	for i, arg := range args {
-		out[i] = placeholder.ReplaceAllStringFunc(arg, func(name string) string { return cmp.Or(own[name], extra[name], name) })
+		out[i] = placeholder().ReplaceAllStringFunc(arg, func(name string) string { return cmp.Or(own[name], extra[name], name) })
 	}
 	return out
 }

@@ -17,12 +17,14 @@ type Name string
 const WhenTaken Name = "when taken"
 
 // Fields is an allow list for the fields of the struct T.
-type Fields[T any] struct{ unlisted func() []reflect.StructField }
+type Fields[T any] struct {
+	names    []Name
+	once     sync.Once
+	unlisted []reflect.StructField
+}
 
 // Allow returns the list of the named fields. Its first use panics if T lacks one; nothing is computed at start-up.
-func Allow[T any](names ...Name) Fields[T] {
-	return Fields[T]{sync.OnceValue(func() []reflect.StructField { return unlisted(reflect.TypeFor[T](), names) })}
-}
+func Allow[T any](names ...Name) *Fields[T] { return &Fields[T]{names: names} }
 
 func unlisted(t reflect.Type, names []Name) []reflect.StructField {
 	rest := slices.DeleteFunc(reflect.VisibleFields(t), func(f reflect.StructField) bool { return slices.Contains(names, Name(f.Name)) })
@@ -33,8 +35,9 @@ func unlisted(t reflect.Type, names []Name) []reflect.StructField {
 }
 
 // Unsupported returns the first unlisted field that v uses, or "".
-func (a Fields[T]) Unsupported(v *T) Name {
-	value, fields := reflect.ValueOf(v).Elem(), a.unlisted()
+func (a *Fields[T]) Unsupported(v *T) Name {
+	a.once.Do(func() { a.unlisted = unlisted(reflect.TypeFor[T](), a.names) })
+	value, fields := reflect.ValueOf(v).Elem(), a.unlisted
 	for i := range fields {
 		if f := &fields[i]; used(value.Field(f.Index[0])) {
 			return Name(f.Name)
@@ -57,7 +60,7 @@ func used(v reflect.Value) bool {
 type Steps struct {
 	Verbs  []engine.Verb
 	Guards engine.Guard
-	Fields Fields[engine.Step]
+	Fields *Fields[engine.Step]
 }
 
 // Unsupported returns the first unlisted feature that a step uses, or "".

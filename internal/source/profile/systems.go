@@ -5,7 +5,7 @@ var All = []Profile{
 	{
 		Name: "redsync", Title: "Redlock on independent Redis servers, with the Go library redsync",
 		Source: "redsync v4.18.1: redsync.go, mutex.go",
-		Omits:  "the random retry delay of 50ms to 250ms, of which it takes the mean; Redis replication",
+		Omits:  "the random retry delay of 50ms to 250ms, of which it takes the mean; Redis replication; that Extend has no timeout of its own",
 		Lease:  "8s",
 		Rules:  "validity on\ndrift-percent 1\ntimeout-percent 5\nhandback everywhere\n",
 		Holds:  "acquire ttl lease",
@@ -24,7 +24,7 @@ var All = []Profile{
 	{
 		Name: "etcd", Title: "the mutex of etcd's clientv3/concurrency",
 		Source: "etcd v3.6.5: client/v3/concurrency, lease.go, lessor.go",
-		Omits:  "Raft, so the cluster is one server and an election is a crash and a restart; the 500ms granularity of its timers",
+		Omits:  "Raft, so the cluster is one server and an election is a crash and a restart; the 500ms granularity of its timers; that a waiter learns of its expired session only when its turn comes",
 		Tokens: true,
 		Lease:  "60s",
 		Rules:  "servers 1\ntokens ordered\nreentrant on\nwaiting queue\nrenew-deadline ttl\nrenew-overdue send\nrestart-leases renewed\n",
@@ -53,7 +53,7 @@ var All = []Profile{
 	{
 		Name: "kubernetes", Title: "leader election with client-go and a Lease",
 		Source:   "client-go v0.34.1: tools/leaderelection/leaderelection.go",
-		Omits:    "the jitter of a candidate's retry period; the time that a deposed leader takes to stop its work",
+		Omits:    "the jitter of a candidate's retry period; the time that a deposed leader takes to stop its work; ReleaseOnCancel, with which a cut-off leader stops one renew deadline later; that a paused leader retakes a free Lease",
 		Lease:    "15s",
 		Rules:    "servers 1\njudge observed\nreentrant on\nloss-notice deadline\nrenew-overdue send\n",
 		Times:    "renew-deadline 10s\n",
