@@ -140,7 +140,7 @@ linters:
         - shadow # err in an inner scope is the language's own idiom
     misspell:
       locale: UK
-      ignore-rules: [aquire, color, colors, prioritized] # the first is what people type; pages and tests show it
+      ignore-rules: [aquire, color, colors, prioritized, signaled] # the first is what people type; pages and tests show it
     nolintlint:
       require-explanation: true
       require-specific: true

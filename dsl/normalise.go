@@ -156,7 +156,7 @@ func mayDivide(code, comment string, lets map[string]bool) bool {
 		switch {
 		case !complete && (strings.Trim(t.Text, "0123456789_") == "" || lets[t.Text] && !last.Number):
 			complete = true
-		case complete && strings.Contains("+-*/%", t.Text):
+		case complete && len(t.Text) == 1 && strings.ContainsAny(t.Text, "+-*/%"):
 			complete = false
 		case t.Text != "(" && t.Text != ")":
 			return complete && (t.Text[0] == '#' || t.Text == "{" || t.Text == ";" || !last.Number && slices.Contains(suffixWords(), t.Text))

@@ -16,9 +16,11 @@ type message struct {
 	tick    engine.Tick // that it counts for
 }
 
-var outcomes = map[string]engine.Outcome{
-	"granted": engine.Granted, "denied": engine.Denied, "renewed": engine.Renewed, "lost": engine.Lost, "released": engine.Released,
-	"expired": engine.Expired, "yes": engine.Yes, "no": engine.No, "connected": engine.Connected, "unknown": engine.Unheard,
+func outcomes() map[string]engine.Outcome {
+	return map[string]engine.Outcome{
+		"granted": engine.Granted, "denied": engine.Denied, "renewed": engine.Renewed, "lost": engine.Lost, "released": engine.Released,
+		"expired": engine.Expired, "yes": engine.Yes, "no": engine.No, "connected": engine.Connected, "unknown": engine.Unheard,
+	}
 }
 
 // slowFailure separates a library's timeout from an error that it returns at once.
@@ -109,7 +111,7 @@ func (d *driver) deliver(m *message) {
 		d.lose(pr, m.Lock)
 		return
 	}
-	o, outcome := &r.op, outcomes[m.Outcome]
+	o, outcome := &r.op, outcomes()[m.Outcome]
 	if !d.lock.Tokens {
 		m.Token = 0
 	}

@@ -95,7 +95,7 @@ func (d *driver) startCluster(ctx context.Context, dir string) error {
 func (d *driver) startProcess(ctx context.Context, pr *process, dir string) (err error) {
 	hello := adapter.Hello{Client: d.p.Clients[pr.client], Servers: []string{}, Dir: dir, TickMS: d.clock.tick.Milliseconds()}
 	for _, s := range d.servers {
-		px, err := proxy.New(s.Addr())
+		px, err := proxy.New(s.Addr()) //nolint:contextcheck // a proxy lives until its Close
 		if err != nil {
 			return err
 		}

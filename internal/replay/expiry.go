@@ -70,7 +70,7 @@ func (d *driver) dateInRealTime(m *message) engine.Tick {
 	case r.prompt && persists(r.step) && m.Outcome == "granted":
 		return cause
 	case r.prompt:
-		if cause > d.now && suggestsExpiry(outcomes[m.Outcome]) {
+		if cause > d.now && suggestsExpiry(outcomes()[m.Outcome]) {
 			d.overrun("%s is too close to the end of a lease at %s to tell which came first", r.name, d.clock.format(cause))
 		}
 		return d.now

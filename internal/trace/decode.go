@@ -6,7 +6,8 @@ import (
 	"math"
 	"strconv"
 	"strings"
-	"time"
+
+	"dlock/internal/source/duration"
 )
 
 // maxEvents bounds what repeat lines may expand to. The runs of one script reach their own limit first.
@@ -117,9 +118,9 @@ func (d *decoder) time(s *scanner, word string) int64 {
 	if !d.trace.Millis {
 		return s.number(word)
 	}
-	t, err := time.ParseDuration(word)
-	s.require(err == nil && t >= 0 && t%time.Millisecond == 0, "expected a duration in whole milliseconds")
-	return t.Milliseconds()
+	ms, unit, err := duration.Parse(word)
+	s.require(err == nil && (unit > 0 || ms == 0), "expected a duration in whole milliseconds")
+	return ms
 }
 
 // scanner reads the words of one line and keeps the first error.

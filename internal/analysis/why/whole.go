@@ -113,9 +113,9 @@ func (c *Tried) milder(than *Tried) bool {
 		return c.Robust() && a.Kind == b.Kind && a.Lock == b.Lock
 	case a.Kind == b.Kind && (a.Gated != b.Gated || a.Kind == LongerTTL):
 		return len(c.Undoes) > len(than.Undoes) || a.ttl == b.ttl && a.Ticks < b.Ticks
-	case a.Kind == b.Kind && a.Kind == "renew-deadline":
+	case a.Kind == "renew-deadline" && b.Kind == "renew-deadline":
 		return a.Settings.Deadline == engine.DeadlineEarly
-	case a.Kind == b.Kind && a.Kind == "reentrant":
+	case a.Kind == "reentrant" && b.Kind == "reentrant":
 		return a.Settings.Reentrant && b.Settings.Counted
 	case a.Lock != b.Lock && b.Lock != engine.None:
 		return false

@@ -22,15 +22,17 @@ const (
 )
 
 // outcomes lists the answers to each request, besides "unknown" and "unsupported".
-var outcomes = map[string][]string{
-	"connect":    {"connected"},
-	"keepalive":  {"renewed", "lost"},
-	"disconnect": {"released", "expired"},
-	"acquire":    {"granted", "denied"},
-	"renew":      {"renewed", "lost"},
-	"release":    {"released", "expired"},
-	"check":      {"yes", "no"},
-	"valid":      {"yes", "no"},
+func outcomes() map[string][]string {
+	return map[string][]string{
+		"connect":    {"connected"},
+		"keepalive":  {"renewed", "lost"},
+		"disconnect": {"released", "expired"},
+		"acquire":    {"granted", "denied"},
+		"renew":      {"renewed", "lost"},
+		"release":    {"released", "expired"},
+		"check":      {"yes", "no"},
+		"valid":      {"yes", "no"},
+	}
 }
 
 // wireMessage is any line that a client may print.
@@ -140,7 +142,7 @@ func (d *decoder) answer(w wireMessage, m *Message) error {
 	m.ID = *w.ID
 	op, asked := d.pending[m.ID]
 	delete(d.pending, m.ID)
-	allowed := slices.Concat(outcomes[op], []string{"unknown", "unsupported"})
+	allowed := slices.Concat(outcomes()[op], []string{"unknown", "unsupported"})
 	switch {
 	case m.ID < 1 || m.ID > d.lastID:
 		return fmt.Errorf("answered id %d, which no request has", m.ID)

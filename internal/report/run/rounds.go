@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	"time"
 
 	"dlock/engine"
 	"dlock/internal/report/words"
+	"dlock/internal/source/duration"
 )
 
 const (
@@ -59,8 +59,8 @@ func leadingNumber(s string) (number int64, n int, err error) {
 		return 0, 0, strconv.ErrSyntax
 	}
 	if text := leadingDuration().FindString(s); text != "" {
-		d, err := time.ParseDuration(text)
-		return d.Milliseconds(), len(text), err
+		ms, _, err := duration.Parse(text)
+		return ms, len(text), err
 	}
 	number, err = strconv.ParseInt(s[:n], 10, 64)
 	return number, n, err

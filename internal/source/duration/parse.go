@@ -20,7 +20,9 @@ const (
 	maxDuration = 100 // bytes; bounds the arithmetic
 )
 
-var nanos = map[string]int64{"ns": 1, "us": 1e3, "µs": 1e3, "μs": 1e3, "ms": 1e6, "s": 1e9, "m": 60e9, "h": 3600e9}
+func nanos(unit string) int64 {
+	return map[string]int64{"ns": 1, "us": 1e3, "µs": 1e3, "μs": 1e3, "ms": 1e6, "s": 1e9, "m": 60e9, "h": 3600e9}[unit]
+}
 
 // Parse reads an unsigned literal: a whole number such as 30_000, or a duration in Go's notation, which it converts to milliseconds.
 // unit is the smallest unit written, in milliseconds and at least 1; it is 0 for a bare number.
@@ -52,7 +54,7 @@ func parseWithUnits(text string) (value, unit int64, err error) {
 			end = len(rest)
 		}
 		n, ok := new(big.Rat).SetString(text[:len(text)-len(rest)])
-		size := nanos[rest[:end]]
+		size := nanos(rest[:end])
 		if !ok || size == 0 {
 			return 0, 0, ErrSyntax
 		}

@@ -54,7 +54,7 @@ func TestTableHasEveryTickOfACompiledStep(t *testing.T) {
 		}
 		var s engine.Step
 		reflect.ValueOf(&s).Elem().FieldByIndex(f.Index).SetInt(7)
-		if !slices.ContainsFunc(fields()[:], func(row field) bool { return row.value != nil && row.value(&s) == 7 }) {
+		if !slices.ContainsFunc(fields(), func(row field) bool { return row.value != nil && row.value(&s) == 7 }) {
 			t.Errorf("engine.Step.%s has no row in fields", f.Name)
 		}
 	}
