@@ -29,7 +29,8 @@ many break each law, lists the final values, and shows the smallest member that 
 
 Several machines can share the work. Each does one part with --shard I/N and --out. --merge puts the parts together and
 prints what one machine would have printed. --checkpoint saves from time to time how far the search is, and --resume
-continues it.
+continues it. In a Kubernetes indexed Job or a Slurm array, --shard kubernetes/N or slurm/N takes I from the environment,
+and --auto-resume lets a restarted task continue from its checkpoint.
 
 Exit code 1 if a claim fails or cannot fail, or if --emit has nothing to write; 3 if the search is incomplete (limit,
 interrupt, --first, missing parts) and no claim has failed so far.`,
@@ -54,12 +55,13 @@ interrupt, --first, missing parts) and no claim has failed so far.`,
 	flags.Int64Var(&f.limit, "limit", 0, "how many states a slice can keep, or with --brute how many members are run; 0 means the default")
 	flags.BoolVar(&f.brute, "brute", false, "run every member by itself instead of counting equal ones together")
 	flags.BoolVar(&f.first, "first", false, "stop at the first member that breaks a law: one of --law, or else a law of safety")
-	flags.StringVar(&f.shard, "shard", "", "do only part I of N, as in 2/8: `I/N`")
+	flags.StringVar(&f.shard, "shard", "", "do only part I of N, as in 2/8, kubernetes/8 or slurm/8: `I/N`")
 	flags.StringVar(&f.out, "out", "", "write the part of --shard to `FILE`")
 	flags.StringVar(&f.split, "split", "", "make more slices to share: one for each value of these holes, as in stall,b: `HOLE,…`")
-	flags.StringArrayVar(&f.merge, "merge", nil, "put the parts of all shards together; takes several files: `PART…`")
+	flags.StringArrayVar(&f.merge, "merge", nil, "put the parts of all shards together; takes several files or a pattern: `PART…`")
 	flags.StringVar(&f.resume, "resume", "", "continue from the `FILE` that --checkpoint or --out wrote")
 	flags.StringVar(&f.checkpoint, "checkpoint", "", "save to `FILE` from time to time, and at an interrupt, how far the search is")
+	flags.BoolVar(&f.autoResume, "auto-resume", false, "continue from the file of --checkpoint if it exists")
 	addForce(cmd, &f.force)
 	completeRuns(cmd)
 	complete(cmd, "law", lawWords()...)
@@ -82,8 +84,12 @@ type exploration struct {
 }
 
 func (a *app) explore(cmd *cobra.Command, args []string, f exploreFlags) error {
+	var err error
+	if f.shard, err = a.resolveShard(f.shard); err != nil {
+		return err
+	}
 	x := &exploration{exploreFlags: f}
-	args, err := x.usage(cmd, args)
+	args, err = x.usage(cmd, args)
 	if err != nil {
 		return err
 	}
@@ -102,6 +108,9 @@ func (a *app) explore(cmd *cobra.Command, args []string, f exploreFlags) error {
 	}
 	if err := x.checkTargets(inputNames(found)); err != nil {
 		return err
+	}
+	if f.autoResume {
+		a.findCheckpoint(x)
 	}
 	if err := x.read(); err != nil {
 		return err

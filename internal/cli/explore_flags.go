@@ -30,6 +30,7 @@ type exploreFlags struct {
 	merge      []string
 	resume     string
 	checkpoint string
+	autoResume bool
 	force      bool
 }
 
@@ -62,6 +63,8 @@ func (x *exploration) usage(cmd *cobra.Command, args []string) (scripts []string
 		return nil, errors.New("--limit must be 0 or more")
 	case (x.shard == "") != (x.out == ""):
 		return nil, errors.New("--shard I/N and --out FILE belong together")
+	case x.autoResume && (x.checkpoint == "" || x.resume != ""):
+		return nil, errors.New("--auto-resume needs --checkpoint FILE, and replaces --resume")
 	case x.first && (x.shard != "" || x.merge != nil):
 		return nil, errors.New("--first is for one process: a shard that has found something cannot stop the others")
 	case x.shard != "" && (x.merge != nil || x.emit != ""), x.merge != nil && (x.resume != "" || x.checkpoint != ""):
@@ -88,6 +91,9 @@ func (x *exploration) usage(cmd *cobra.Command, args []string) (scripts []string
 	// A shell expands the pattern behind --merge to several words, of which only the first is the flag's.
 	at := max(0, slices.IndexFunc(args, func(s string) bool { return filepath.Ext(s) == golden.ScriptExt || s == stdinName }))
 	x.merge = append(x.merge, slices.Delete(slices.Clone(args), at, at+1)...)
+	if x.merge, err = expandParts(x.merge); err != nil {
+		return nil, err
+	}
 	if slices.ContainsFunc(x.merge, func(s string) bool { return filepath.Ext(s) == golden.ScriptExt }) {
 		return nil, errors.New("--merge takes one script and its parts")
 	}

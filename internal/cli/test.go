@@ -104,7 +104,7 @@ nothing to test.`,
 	flags.StringVar(&f.run, "run", "", "only scripts with a file name or a run that matches this `REGEXP`")
 	flags.IntVar(&f.jobs, "jobs", 0, "how many scripts run at once; 0 means one for each core, or two replays with --on")
 	flags.StringVar(&f.dir, "golden", "", "the goldens are in the folder `DIR`")
-	flags.StringVar(&f.shard, "shard", "", "test only part I of N, as in 2/5: `I/N`")
+	flags.StringVar(&f.shard, "shard", "", "test only part I of N, as in 2/5, kubernetes/5 or slurm/5: `I/N`")
 	f.register(cmd)
 	addFormat(cmd, &f.format, "text", "json")
 	f.on.register(cmd, "update", "prune", "force", "golden", "site")
@@ -126,6 +126,10 @@ func (a *app) testEverything(ctx context.Context, scripts, documents []string, f
 		if err := a.documentUsage(f); err != nil {
 			return err
 		}
+	}
+	var err error
+	if f.shard, err = a.resolveShard(f.shard); err != nil {
+		return err
 	}
 	if f.on.given() {
 		return a.testOn(ctx, scripts, f, all)
