@@ -17,6 +17,8 @@ type trials struct {
 	out    *Result
 	reruns map[Change][]Rerun // by answer; nil if the rerun reached a limit
 	counts map[Change]*measured
+
+	reserved int64 // the part of MaxWork that these trials may not use
 }
 
 // measured is what is kept of a rerun whose events are not compared.
@@ -29,7 +31,7 @@ func (t *trials) count(run *study.Run) Counts { return count(t.run, t.out.Answer
 
 // stopped reports, and notes in the result, that the work limit is reached or the search is interrupted.
 func (t *trials) stopped(ctx context.Context) bool {
-	t.out.Short = t.out.Short || t.work > MaxWork || ctx.Err() != nil
+	t.out.Short = t.out.Short || t.work > MaxWork-t.reserved || ctx.Err() != nil
 	return t.out.Short
 }
 

@@ -27,6 +27,9 @@ type Counterexample struct {
 // Robust reports whether the change was tested in every nearby schedule, and held.
 func (r *Rerun) Robust() bool { return r.Nearby != nil && r.Nearby.Counterexample == nil }
 
+// maxStressWork bounds the nearby schedules of one run. Their cost can be quadratic: after a crash, every later client may poll to the end.
+const maxStressWork = 10_000_000
+
 // stress tests the repairs of one run.
 type stress struct {
 	trials
@@ -40,7 +43,7 @@ func (s *Search) Stress(ctx context.Context, run *study.Run, result *Result) {
 	if len(w.Changes) == 0 {
 		return
 	}
-	t := stress{trials: trials{Search: s, run: run, out: result}}
+	t := stress{trials: trials{Search: s, run: run, out: result, reserved: max(MaxWork-s.work-maxStressWork, 0)}}
 	for _, v := range variations(run, &w) {
 		if t.stopped(ctx) {
 			result.Nearby = nil
