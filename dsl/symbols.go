@@ -136,6 +136,9 @@ func (r *resolver) visit(node any) bool {
 	case *axis:
 		r.add(numberNames, false, n.Name)
 		return !r.f.meansSetting(n.Name.Text) || takesNumber(n.Name.Text)
+	case *subject:
+		r.visitClients(n)
+		return !n.claimsOutcome()
 	case *stepsLine:
 		r.add(stepsNames, true, n.Name)
 		r.add(parameterNames, true, n.Params...)
@@ -194,7 +197,7 @@ func (r *resolver) visitClients(node any) {
 	case *atClaim:
 		r.add(clientNames, false, n.Who)
 	case *subject:
-		if n.Never != nil || n.Blocked != nil || n.Token != nil {
+		if n.Never != nil || n.Blocked != nil || n.Token != nil || n.Lost != "" || n.claimsOutcome() {
 			r.add(clientNames, false, n.Name)
 		}
 	case *ownerID:
@@ -204,6 +207,11 @@ func (r *resolver) visitClients(node any) {
 			r.operand(parameterNames, n.Text, n.Pos)
 		}
 	}
+}
+
+// claimsOutcome tells `expect A granted` from `expect overlap n`, which have the same parse tree.
+func (s *subject) claimsOutcome() bool {
+	return slices.Contains(OutcomeWords(), s.N.name()) && !isMeasure(s.Name.Text) && !slices.Contains(LawWords(), s.Name.Text)
 }
 
 func (r *resolver) resolve() []Occurrence {

@@ -82,12 +82,16 @@ func latestEnd(rec *engine.Record, a *engine.Attempt) engine.Moment {
 	if a.Outcome != engine.Granted || sharesOwner(p, a.Client) {
 		return end // a failed acquire can leave a lease
 	}
+	// A release names one owner id, so it may leave the lease that its client has under another.
+	oneOwner := !slices.ContainsFunc(p.Steps, func(s engine.Step) bool {
+		return s.Client == a.Client && (s.As || s.Verb == engine.Acquire || s.Verb == engine.Connect) && s.Owner != step.Owner
+	})
 	for i := range rec.Asks {
 		switch k := &rec.Asks[i]; {
 		case k.Client != a.Client || k.Lock != a.Lock || k.Decided.Before(a.Sent):
 		case k.Verb == engine.Renew:
 			return engine.Never()
-		case k.Outcome == engine.Released && !k.Nested && a.Decided.Before(k.Sent) && k.Decided.Before(end):
+		case oneOwner && k.Outcome == engine.Released && !k.Nested && a.Decided.Before(k.Sent) && k.Decided.Before(end):
 			end = k.Decided
 		}
 	}
