@@ -67,7 +67,7 @@ func orderGrants(rec *engine.Record) ([]engine.Grant, study.Visibility) {
 			switch {
 			case b.Lock != a.Lock:
 			case earlier.Token == g.Token && rec.Program.Steps[b.Step].Owner == step.Owner:
-				g.Again = g.Again || !releasedBetween(rec, b, g.Heard)
+				unordered = unordered || !releasedBetween(rec, b, g.Heard) // a re-entry, unless the lease was lost unseen
 			case a.Sent.Before(earlier.Heard):
 				unordered = unordered || earlier.Heard.Tick == g.Heard.Tick || step.Shared || delayed(rec, a)
 			}

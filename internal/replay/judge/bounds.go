@@ -40,10 +40,11 @@ func earliestEnd(rec *engine.Record, a *engine.Attempt, slack engine.Tick) engin
 	i := slices.IndexFunc(rec.Beliefs, func(b engine.Belief) bool {
 		return b.Client == a.Client && b.Lock == a.Lock && !a.Decided.Before(b.Start) && a.Decided.Before(b.End)
 	})
-	if i < 0 || sharesOwner(p, a.Client) {
+	if i < 0 || sharesOwner(p, a.Client) || racesWithRelease(rec, a) {
 		return a.Decided
 	}
-	ttl, end := step.TTL, a.Sent.Tick.Plus(step.TTL)
+	longest := shortestWatchdog(p, a.Client)
+	ttl, end := step.TTL, a.Sent.Tick.Plus(min(step.TTL, longest))
 	if step.InSession {
 		ttl, end = 0, 0
 	}
@@ -53,7 +54,7 @@ func earliestEnd(rec *engine.Record, a *engine.Attempt, slack engine.Tick) engin
 			continue
 		}
 		lock, _ := rec.About(e)
-		asked := p.Steps[e.Step].TTL
+		asked := min(p.Steps[e.Step].TTL, longest)
 		switch {
 		case step.InSession && e.Verb == engine.Disconnect && e.At.Before(a.Decided):
 			ttl, end = 0, 0
@@ -72,6 +73,24 @@ func earliestEnd(rec *engine.Record, a *engine.Attempt, slack engine.Tick) engin
 		return m
 	}
 	return rec.Beliefs[i].End
+}
+
+// shortestWatchdog returns the least ttl to which an unseen renewal can set a client's lease.
+func shortestWatchdog(p *engine.Program, client int32) engine.Tick {
+	ttl := engine.Forever
+	for i := range p.Steps {
+		if s := &p.Steps[i]; s.Client == client && s.Verb == engine.Acquire && s.Watchdog > 0 {
+			ttl = min(ttl, s.TTL)
+		}
+	}
+	return ttl
+}
+
+// racesWithRelease reports whether a release that the client sent before it heard of a grant may have freed that grant.
+func racesWithRelease(rec *engine.Record, a *engine.Attempt) bool {
+	return slices.ContainsFunc(rec.Asks, func(k engine.Ask) bool {
+		return k.Verb == engine.Release && k.Client == a.Client && k.Lock == a.Lock && k.Sent.Before(a.Decided) && a.Sent.Before(k.Decided)
+	})
 }
 
 // latestEnd returns from when an attempt certainly gave its client no lock: it was released, or else its ttl passed without any

@@ -31,7 +31,7 @@ func family(seed uint64) *engine.Program {
 		st := &p.Steps[i]
 		st.Messages = engine.Span{}
 		if st.Repeat == engine.Every {
-			st.Repeat = engine.Once
+			st.Repeat, st.K, st.Last = engine.Once, 0, 0
 		}
 		switch st.Verb {
 		case engine.Acquire:
