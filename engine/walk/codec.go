@@ -50,6 +50,12 @@ func (w *writer) tick(t engine.Tick) {
 	w.num(d)
 }
 
+func (w *writer) optionalTick(t engine.Tick, present bool) {
+	if w.flag(present); present {
+		w.tick(t)
+	}
+}
+
 func (w *writer) clock(c *engine.Clock) {
 	ordinary := c.Rate == engine.Rate{}
 	switch {

@@ -150,13 +150,16 @@ func (w *Walk) touches(it *engine.Item) touch {
 // refused tells whether an acquire would be turned away by every server it asks, now and as long as nothing changes the
 // lock: then it changes nothing but its client.
 func (w *Walk) refused(s *engine.Step, now engine.Tick) bool {
-	if !w.uses.ownLease {
+	if !w.uses.ownLease && w.p.SettingsOf(s.Lock).Judge != engine.JudgeObserved {
 		return false
 	}
 	cuts := w.world.Cuts[int(s.Client)*(len(w.world.Servers)+1):]
 	for sv, end := w.parts(s.Lock); sv < end; sv++ {
 		srv := &w.world.Servers[sv]
 		if srv.Crash != engine.None || w.uses.cuts && cuts[sv] != 0 || !srv.Live || srv.Due <= now || srv.Owner == s.Owner {
+			return false
+		}
+		if over, seen := w.lastSight(s.Client, sv); seen && w.world.Clients[s.Client].Clock.At(now) >= over {
 			return false
 		}
 	}

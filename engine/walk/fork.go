@@ -148,6 +148,7 @@ queue:
 
 // Take goes on with a branch of what Look just said.
 func (w *Walk) Take(o Fork, branch int) {
+	editions := len(w.rec.Editions)
 	switch o.Kind {
 	case ForkHole:
 		w.takeHole(o.Hole, branch)
@@ -160,6 +161,9 @@ func (w *Walk) Take(o Fork, branch int) {
 		}
 		w.world.Work++
 		w.world.Do(w.world.Remove(int(w.ready[0])))
+	}
+	if w.uses.observed && !w.whole {
+		w.noteEditions(editions)
 	}
 	if w.world.Work > engine.MaxWork {
 		w.rec.Limit = engine.LimitEvents

@@ -44,6 +44,12 @@ func (w *Walk) Free(client, part int32, ttl, at engine.Tick) bool {
 	case set.Judge == engine.JudgeCallerTTL:
 		end = s.LastVote.Plus(set.TTL(ttl))
 		over = clock >= end
+	case set.Judge == engine.JudgeObserved:
+		clock, end = c.Clock.At(at), w.unseenExpiry[w.pair(client, part)]
+		if expiry, seen := w.lastSight(client, part); seen {
+			end = expiry
+		}
+		over = clock >= end
 	case s.Live && at == engine.Forever && s.Due != engine.Forever:
 		end, over = s.Stamp, true
 	}

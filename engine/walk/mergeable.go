@@ -40,6 +40,6 @@ func Mergeable(p *engine.Program) bool {
 
 // mergedValues bounds the values of settings, so that a new word of an old setting is unsupported too.
 func mergedValues(s *engine.Settings) bool {
-	return s.Permits <= 1 && s.Judge <= engine.JudgeCallerTTL && s.Fencing <= engine.FencingStrict && s.FenceAt <= engine.FenceAtGrant &&
+	return s.Permits <= 1 && s.Judge <= engine.JudgeObserved && s.Fencing <= engine.FencingStrict && s.FenceAt <= engine.FenceAtGrant &&
 		s.Handback <= engine.HandbackOff && s.Tokens <= engine.TokensOrdered && s.Waiting <= engine.ByQueue
 }

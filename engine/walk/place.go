@@ -56,6 +56,9 @@ func (w *Walk) tellApart(mask uint64) {
 					h = w.mixStanding(mix(h, flag(st.Belief != engine.None && !w.beliefsAside, 1)), st, lock)
 				}
 				h = mix(h, max(w.distance(c.PausedUntil), 0))
+				if w.uses.observed {
+					h = w.mixSights(h, i)
+				}
 			}
 			for _, n := range a.holes[i] {
 				if !w.holes[n].decided || mask&(1<<n) != 0 {

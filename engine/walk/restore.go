@@ -42,6 +42,9 @@ func (w *Walk) Restore(snap []byte, now engine.Tick, horizon bool) []byte {
 	for sv := range w.world.Servers {
 		w.loadServer(&r, int32(sv))
 	}
+	if w.uses.observed {
+		w.loadSights(&r, horizon)
+	}
 	for n := r.num(); n > 0; n-- {
 		client, server, end := int32(r.num()), int32(r.num()), r.tick()
 		w.rec.Promises = append(w.rec.Promises, engine.Promise{Client: client, Server: server, Start: w.world.Now,
@@ -387,6 +390,9 @@ func (w *Walk) loadItem(r *reader) {
 		it.Arg = int32(len(w.world.Answers) - 1)
 	case engine.ItemRenew:
 		it.Arg = 1
+	}
+	if w.uses.observed {
+		w.loadCarried(r, &it)
 	}
 	w.world.Push(it)
 }

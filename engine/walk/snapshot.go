@@ -111,6 +111,9 @@ func (w *Walk) save(dst []byte, horizon bool) []byte {
 	for sv := range w.world.Servers {
 		w.saveServer(&out, int32(sv))
 	}
+	if w.uses.observed {
+		w.saveSights(&out, horizon)
+	}
 	w.savePromises(&out)
 	w.saveCuts(&out)
 	for i := range w.world.Resources {
@@ -143,6 +146,9 @@ func (w *Walk) save(dst []byte, horizon bool) []byte {
 	out.num(int64(len(l.order)))
 	for _, q := range l.order {
 		w.saveItem(&out, &w.world.Queue[q])
+		if w.uses.observed {
+			w.saveCarried(&out, &w.world.Queue[q])
+		}
 	}
 	return out.b
 }

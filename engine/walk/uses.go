@@ -14,6 +14,7 @@ type uses struct {
 	releases  bool // somebody may release
 	told      bool // a check or a renewal may tell a client that it has the lock: then beliefs are looked at
 	once      bool // "guard once" asks the resource which effects it knows
+	observed  bool // some lock has judge observed
 	ownLease  bool // a client's lease is its own: the servers' clocks judge, owners are checked and have one client each
 }
 
@@ -24,6 +25,7 @@ func usesOf(p *engine.Program) uses {
 		set := p.SettingsOf(lock)
 		counters = counters || set.Tokens == engine.TokensCounters
 		u.ended = u.ended || set.Judge != engine.JudgeServer || set.LockDelay > 0
+		u.observed = u.observed || set.Judge == engine.JudgeObserved
 		u.callerTTL = u.callerTTL || set.Judge == engine.JudgeCallerTTL
 		u.ownLease = u.ownLease && set.Judge == engine.JudgeServer && set.OwnerCheck
 	}

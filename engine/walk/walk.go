@@ -42,6 +42,9 @@ type Walk struct {
 	orphan       bool // an attempt turned out to be an orphan, and Settled has not told it yet
 	beliefsAside bool // nobody asks who believes what, and snapshots leave it out
 
+	// unseenExpiry is, by client and server, when the current edition would expire on the client's clock had it seen it at once.
+	unseenExpiry []engine.Tick
+
 	heirs heirs
 	slots []int32 // the values that stand for a snapshot's slots
 	live  liveSet
@@ -61,6 +64,7 @@ func (w *Walk) Begin(p *engine.Program, rec *engine.Record) {
 	w.forget()
 	w.masks = subtreeHoles(p, w.masks)
 	w.uses = usesOf(p)
+	w.unseenExpiry = resize(w.unseenExpiry, len(w.world.Clients)*len(w.world.Servers))
 	w.about = aboutSteps(p, w.about)
 	w.again = repeated(p, w.again)
 	w.findAlike()

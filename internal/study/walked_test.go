@@ -8,12 +8,11 @@ import (
 
 // A family with a word that no snapshot knows is walked, and says the same with --brute.
 func TestFamiliesThatAreWalked(t *testing.T) {
-	effort.Slow(t, "it walks every member of twelve families twice")
+	effort.Slow(t, "it walks every member of each family twice")
 	for name, lines := range map[string]string{
 		"a client restarts":   "maybe at any 1..4 A crash\nmaybe at any 2..6 A restart\n",
 		"a block for taken":   "at any 5..9 A release when taken {\n+0 write \"taken\"\n}\n",
 		"a quorum of its own": "at any 5..9 C acquire ttl 3 quorum any 1..2\n",
-		"leases are observed": "judge observed\nat any 2..6 C acquire ttl 3 retry every 2 afresh\n",
 		"a steal":             "at any 2..4 C acquire ttl 3 steal\n",
 		"permits":             "permits 2\nat any 2..4 C acquire ttl 3\n",
 		"a shared lock":       "at any 5..7 C acquire shared ttl 3\nat any 6..8 D acquire shared ttl 4\n",

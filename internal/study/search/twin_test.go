@@ -235,6 +235,7 @@ func agrees(t *testing.T, family func(seed uint64) *engine.Program, seeds []uint
 			}
 		}
 	}
+	t.Logf("compared %d families", families-skipped)
 	if skipped > families/2 {
 		t.Errorf("%d of %d families were too large to walk", skipped, families)
 	}

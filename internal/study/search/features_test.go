@@ -1,0 +1,88 @@
+package search
+
+import (
+	"math/rand/v2"
+	"testing"
+
+	"dlock/engine"
+	"dlock/engine/walk"
+	"dlock/internal/testutil/effort"
+	"dlock/internal/testutil/randprog"
+)
+
+// mergedFeatures add to a random program what snapshots cover beyond randprog.All. Each is applied to all settings and to some
+// acquires, with a number from 1 to 6.
+var mergedFeatures = []func(set *engine.Settings, acquire *engine.Step, n engine.Tick){
+	func(set *engine.Settings, s *engine.Step, n engine.Tick) {
+		set.Judge, s.Afresh = engine.JudgeObserved, n == 1
+	},
+}
+
+// withFeatures adds the pair of features that the seed selects, and to every third family a random half of the others.
+func withFeatures(p *engine.Program, seed uint64) *engine.Program {
+	rng, count := rand.New(rand.NewPCG(seed, 79)), uint64(len(mergedFeatures))
+	many := rng.IntN(3) == 0
+	for i, add := range mergedFeatures {
+		if uint64(i) != seed%count && uint64(i) != seed/count%count && (!many || rng.IntN(2) == 0) {
+			continue
+		}
+		n, skip := engine.Tick(1+rng.IntN(6)), engine.Tick(rng.IntN(4))
+		add(&p.Settings, &engine.Step{}, n)
+		for l := range p.Locks {
+			add(&p.Locks[l].Settings, &engine.Step{}, n)
+		}
+		for k := range p.Steps {
+			if s := &p.Steps[k]; s.Verb == engine.Acquire && s.TTL%3 != skip { // by ttl, so that symmetric clients stay so
+				add(&engine.Settings{}, s, n)
+			}
+		}
+	}
+	return p
+}
+
+// distinctLines reports whether each step has its own line, as in a compiled file. Replaying a witness depends on it.
+func distinctLines(p *engine.Program) bool {
+	lines := map[int32]bool{}
+	for i := range p.Steps {
+		lines[p.Steps[i].Line] = true
+	}
+	return len(lines) == len(p.Steps)
+}
+
+func TestFeaturesAgreeWithWalking(t *testing.T) {
+	t.Parallel()
+	for name, base := range map[string]func(uint64) *engine.Program{
+		"one lock": family,
+		"several locks": func(seed uint64) *engine.Program {
+			p := familyWith(seed, randprog.Locks)
+			for i := range p.Steps { // watchdogs beside retries are walked
+				if seed%4 == 0 {
+					p.Steps[i].Retry = 0
+				} else {
+					p.Steps[i].Watchdog = 0
+				}
+			}
+			return p
+		},
+		"symmetric clients": func(seed uint64) *engine.Program {
+			for next := seed; ; next += 1 << 20 {
+				if p := doubles(next); p != nil && distinctLines(p) {
+					if _, _, err := walked(p, mostWalked/10); err == nil {
+						return p
+					}
+				}
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			agrees(t, func(seed uint64) *engine.Program {
+				p := withFeatures(base(seed), seed)
+				if !walk.Mergeable(p) {
+					t.Fatalf("seed %d is not mergeable", seed)
+				}
+				return p
+			}, seeds(effort.Of(2000)))
+		})
+	}
+}
