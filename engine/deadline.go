@@ -130,3 +130,32 @@ func (w *World) checkDeadline(id int32) {
 		w.abandonLock(t.client, t.lock, t.step, ByDeadline)
 	}
 }
+
+// Timer is a client's renewal deadline for a lock, as package walk saves it. Unless it is armed, only Grant is set.
+type Timer struct {
+	Grant   int32 // the acquire that the client's belief rests on, or None
+	Step    int32 // whose "when lost" block runs
+	Reading Tick  // of the client's clock at the deadline
+	Armed   bool
+	Trying  bool // a background renewal was sent since the last successful answer
+	Queued  bool // the queue has an item that checks it
+}
+
+// Timer returns a client's deadline for a lock. The program must have a renew-deadline.
+func (w *World) Timer(client, lock int32) Timer {
+	t, grant := &w.timers[w.timerOf(client, lock, 0)], w.Standing(client, lock).grantStep(None)
+	if !t.armed {
+		return Timer{Grant: grant}
+	}
+	return Timer{Grant: grant, Step: t.step, Reading: t.reading, Armed: true, Trying: t.trying, Queued: t.pending && w.firesAt(t) <= MaxTick}
+}
+
+// RestoreTimer sets a deadline after Clear, once the client has been restored.
+func (w *World) RestoreTimer(client, lock int32, t Timer) {
+	id := w.timerOf(client, lock, 0)
+	w.Standing(client, lock).granted = t.Grant + 1
+	w.timers[id] = timer{client: client, lock: lock, step: t.Step, reading: t.Reading, armed: t.Armed, trying: t.Trying}
+	if t.Queued {
+		w.queueTimer(id)
+	}
+}

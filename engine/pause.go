@@ -43,11 +43,11 @@ func (w *World) heldUp(it *Item) bool {
 	case it.Kind == ItemEvery:
 		w.again(it)
 		return true
+	case it.Kind == ItemRenew && !w.Watching(it): // a stopped watchdog must not affect the order of what is put off
+		return true
 	case w.p.Settings.Overdue == OverdueSend && c.PausedUntil <= w.Horizon: // renewals are put off like all other work
 	case it.Kind == ItemRenew:
-		if w.Watching(it) {
-			w.rewatch(it)
-		}
+		w.rewatch(it)
 		return true
 	case it.Kind == ItemKeep:
 		w.beat(it, false)

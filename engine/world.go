@@ -8,6 +8,7 @@ import "slices"
 //   - Begin, Again, Clear and Finish, to lay out a world and to close its record;
 //   - Push, Remove and Do, to do what the queue holds in another order;
 //   - Settle, Value and AddVote, to end a lease that is over, to make a value and to record a vote;
+//   - Timer and RestoreTimer, to save and restore a renewal deadline;
 //   - Actor, LineOf, LastPromise and LearnedSince, which only answer.
 type World struct {
 	p       *Program

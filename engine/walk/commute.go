@@ -104,7 +104,7 @@ func (w *Walk) touches(it *engine.Item) touch {
 			if set.FenceAt == engine.FenceAtGrant {
 				t.writes |= of.guarded
 			}
-			t.more = s.Also.Len() > 0
+			t.more = s.Also.Len() > 0 || w.uses.deadlines // a deadline may pass in the tick of its grant
 		}
 	case engine.Release:
 		t.reads = of.beliefs
@@ -113,6 +113,7 @@ func (w *Walk) touches(it *engine.Item) touch {
 		}
 	case engine.Renew:
 		t.reads, t.writes = of.lock, of.lock|of.beliefs
+		t.more = w.uses.deadlines
 	case engine.Check:
 		t.reads = of.lock | of.beliefs
 		if w.wishes(s.Client, s.Lock) {
@@ -150,7 +151,7 @@ func (w *Walk) touches(it *engine.Item) touch {
 // refused tells whether an acquire would be turned away by every server it asks, now and as long as nothing changes the
 // lock: then it changes nothing but its client.
 func (w *Walk) refused(s *engine.Step, now engine.Tick) bool {
-	if !w.uses.ownLease && w.p.SettingsOf(s.Lock).Judge != engine.JudgeObserved {
+	if s.Steal || !w.uses.ownLease && w.p.SettingsOf(s.Lock).Judge != engine.JudgeObserved {
 		return false
 	}
 	cuts := w.world.Cuts[int(s.Client)*(len(w.world.Servers)+1):]

@@ -59,6 +59,11 @@ func (w *Walk) Free(client, part int32, ttl, at engine.Tick) bool {
 	return clock >= end.Plus(set.LockDelay)
 }
 
+// Admits is Free for an acquire. One that steals is refused by no server that is up.
+func (w *Walk) Admits(s *engine.Step, part int32, at engine.Tick) bool {
+	return w.Free(s.Client, part, s.TTL, at) || s.Steal && w.world.Servers[part].Crash == engine.None
+}
+
 // Renews tells whether the watchdog of a client that waits at the horizon was never stopped. It is for programs with one lock.
 func (w *Walk) Renews(client int32) bool { return w.world.Standing(client, 0).Watchdog != 0 }
 

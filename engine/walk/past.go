@@ -157,7 +157,7 @@ func (w *Walk) compare(g *engine.Op) (regress engine.Tick) {
 // savePast writes an acquire's past.
 func (w *Walk) savePast(out *writer, o *engine.Op) {
 	inOrder, mine := w.inOrder(o), w.pastOf(o)
-	out.flags(inOrder, mine.judged)
+	out.flags(inOrder, mine.judged, mine.closed)
 	if inOrder {
 		rank := int64(1)
 		for _, i := range w.live.ops {
@@ -184,7 +184,7 @@ func (w *Walk) savePast(out *writer, o *engine.Op) {
 func (w *Walk) loadPast(r *reader, o *engine.Op) {
 	w.addPasts()
 	f, p := r.byte(), w.pastOf(o)
-	p.judged = f&2 != 0
+	p.judged, p.closed = f&2 != 0, f&4 != 0
 	if f&1 != 0 {
 		p.castSeq, p.quorumAt, p.before = r.num(), r.tick(), r.num()
 		for n := r.num(); n > 0; n-- {

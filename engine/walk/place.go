@@ -85,7 +85,10 @@ func (w *Walk) tellApart(mask uint64) {
 		case engine.ItemPoll:
 			t := &w.world.Trials[it.Of]
 			step, more = t.Step, (w.distance(t.Until)<<4|int64(t.Had))*31+int64(t.Kept)
-		case engine.ItemLand, engine.ItemReply, engine.ItemSilent:
+			if w.p.Steps[step].Tries > 0 {
+				more = more*31 + int64(w.rec.Trials[t.Record].Polls)
+			}
+		case engine.ItemLand, engine.ItemReply, engine.ItemSilent, engine.ItemGiveUp:
 			o := &w.world.Ops[it.Of]
 			step = o.Step
 			more = more<<16 | int64(o.Yes)<<12 | int64(o.No)<<8 | int64(o.Cast)<<4 | int64(o.Outcome)

@@ -45,6 +45,9 @@ func (w *Walk) Restore(snap []byte, now engine.Tick, horizon bool) []byte {
 	if w.uses.observed {
 		w.loadSights(&r, horizon)
 	}
+	if w.uses.deadlines {
+		w.loadTimers(&r)
+	}
 	for n := r.num(); n > 0; n-- {
 		client, server, end := int32(r.num()), int32(r.num()), r.tick()
 		w.rec.Promises = append(w.rec.Promises, engine.Promise{Client: client, Server: server, Start: w.world.Now,
@@ -238,16 +241,16 @@ func (w *Walk) loadVoters(s *engine.Server, l *engine.Lease) {
 }
 
 func (w *Walk) loadTrial(r *reader) {
-	step, until, polled := int32(r.num()), r.tick(), r.flag()
+	step, until, polls := int32(r.num()), r.tick(), int32(r.byte())
+	if w.p.Steps[step].Tries > 0 {
+		polls = int32(r.num())
+	}
 	again := engine.Retrying{Step: step, Until: until}
 	if w.p.Steps[step].Also.Len() > 0 {
 		again.Had, again.Kept = int32(r.num()), uint32(r.num())
 	}
 	t := engine.Trial{Client: w.p.Steps[step].Client, Step: step, Line: w.p.Steps[step].Line, Retry: w.p.Steps[step].Retry > 0,
-		Ended: engine.Never()}
-	if polled {
-		t.Polls = 1
-	}
+		Ended: engine.Never(), Polls: polls}
 	w.rec.Trials = append(w.rec.Trials, t)
 	again.Record = int32(len(w.rec.Trials) - 1)
 	w.world.Trials = append(w.world.Trials, again)
@@ -263,7 +266,7 @@ func (w *Walk) loadOp(r *reader) {
 	o.Sent, o.SentClock, o.TTL = engine.Moment{Tick: r.tick()}, r.tick(), engine.Tick(r.num()-1)
 	f := r.byte()
 	o.Background, o.Recreate, o.Again, o.Remade, o.Decided = f&1 != 0, f&2 != 0, f&4 != 0, f&8 != 0, f&16 != 0
-	o.Outcome = engine.Outcome(r.byte())
+	o.GaveUp, o.Outcome = f&32 != 0, engine.Outcome(r.byte())
 	for _, n := range [...]*int32{&o.Asked, &o.Out, &o.Doomed, &o.Yes, &o.No, &o.Cast} {
 		*n = int32(r.num())
 	}

@@ -164,7 +164,7 @@ func (w *Walk) saveOp(out *writer, o *engine.Op) {
 	out.tick(o.Sent.Tick)
 	out.tick(o.SentClock)
 	out.num(int64(o.TTL) + 1)
-	out.flags(o.Background, o.Recreate, o.Again, o.Remade, o.Decided)
+	out.flags(o.Background, o.Recreate, o.Again, o.Remade, o.Decided, o.GaveUp)
 	outcome := o.Outcome
 	if outcome == engine.Taken {
 		outcome = engine.Expired // no block tells them apart
@@ -238,7 +238,7 @@ func (w *Walk) saveItem(out *writer, it *engine.Item) {
 	out.num(int64(w.alike.client(it.Client) + 1))
 	out.num(int64(w.alike.hole(it.Hole-1) + 1))
 	switch it.Kind {
-	case engine.ItemLand, engine.ItemSilent:
+	case engine.ItemLand, engine.ItemSilent, engine.ItemGiveUp:
 		out.num(int64(w.live.opRank[it.Of]))
 	case engine.ItemReply:
 		out.num(int64(w.live.opRank[it.Of]))
@@ -251,7 +251,7 @@ func (w *Walk) saveItem(out *writer, it *engine.Item) {
 		out.flag(a.Yes)
 		out.num(w.live.rank.token(w.world.Ops[it.Of].Lock, a.Token))
 		vote := int64(0)
-		if a.Vote != engine.None && w.rec.Votes[a.Vote].Kind == engine.VoteYes {
+		if a.Vote != engine.None && w.rec.Votes[a.Vote].Kind == engine.VoteYes && !w.rec.Votes[a.Vote].Returned {
 			vote = 1 + int64(w.rec.Votes[a.Vote].Server)
 		}
 		out.num(vote)

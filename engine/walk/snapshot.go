@@ -73,6 +73,9 @@ func (w *Walk) mask() uint64 {
 	for _, t := range l.trials {
 		mask |= w.masks[w.world.Trials[t].Step]
 	}
+	if w.uses.deadlines {
+		mask |= w.timerMask()
+	}
 	return mask
 }
 
@@ -114,6 +117,9 @@ func (w *Walk) save(dst []byte, horizon bool) []byte {
 	if w.uses.observed {
 		w.saveSights(&out, horizon)
 	}
+	if w.uses.deadlines {
+		w.saveTimers(&out)
+	}
 	w.savePromises(&out)
 	w.saveCuts(&out)
 	for i := range w.world.Resources {
@@ -133,6 +139,9 @@ func (w *Walk) save(dst []byte, horizon bool) []byte {
 		out.num(int64(a.step(w.p, tr.Step)))
 		out.tick(tr.Until)
 		out.flag(w.rec.Trials[tr.Record].Polls > 0)
+		if w.p.Steps[tr.Step].Tries > 0 {
+			out.num(int64(w.rec.Trials[tr.Record].Polls))
+		}
 		if w.p.Steps[tr.Step].Also.Len() > 0 {
 			out.num(int64(tr.Had))
 			out.num(int64(tr.Kept))
@@ -173,7 +182,7 @@ func (w *Walk) collect(l *liveSet) {
 	l.order = l.order[:0]
 	for i := range w.world.Queue {
 		it := &w.world.Queue[i]
-		if w.gone(it) {
+		if w.gone(it) || it.Kind == engine.ItemDeadline {
 			continue
 		}
 		l.order = append(l.order, int32(i))
@@ -190,6 +199,9 @@ func (w *Walk) arrange(l *liveSet) {
 	l.ops, l.trials = l.ops[:0], l.trials[:0]
 	l.active = resize(l.active, len(w.world.Clients))
 	clear(l.active)
+	if w.uses.deadlines {
+		w.keepTimed(l)
+	}
 	l.opRank = resize(l.opRank, len(w.world.Ops))
 	l.trialNo = resize(l.trialNo, len(w.world.Trials))
 	for i := range l.opRank {
@@ -201,7 +213,7 @@ func (w *Walk) arrange(l *liveSet) {
 	for _, q := range l.order {
 		it := &w.world.Queue[q]
 		switch it.Kind {
-		case engine.ItemLand, engine.ItemReply, engine.ItemSilent:
+		case engine.ItemLand, engine.ItemReply, engine.ItemSilent, engine.ItemGiveUp:
 			if l.opRank[it.Of] == engine.None {
 				l.opRank[it.Of] = int32(len(l.ops))
 				l.ops = append(l.ops, it.Of)

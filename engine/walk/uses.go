@@ -15,11 +15,12 @@ type uses struct {
 	told      bool // a check or a renewal may tell a client that it has the lock: then beliefs are looked at
 	once      bool // "guard once" asks the resource which effects it knows
 	observed  bool // some lock has judge observed
+	deadlines bool // clients have renewal deadlines
 	ownLease  bool // a client's lease is its own: the servers' clocks judge, owners are checked and have one client each
 }
 
 func usesOf(p *engine.Program) uses {
-	u := uses{ownLease: true}
+	u := uses{ownLease: true, deadlines: p.Settings.Deadline != engine.DeadlineOff}
 	counters := false
 	for lock := range int32(p.LockCount()) {
 		set := p.SettingsOf(lock)
@@ -42,7 +43,7 @@ func usesOf(p *engine.Program) uses {
 		u.once = u.once || s.Guards&engine.GuardOnce != 0
 		u.releases = u.releases || s.Verb == engine.Release
 		u.told = u.told || s.Verb == engine.Check || s.Verb == engine.Renew || s.Watchdog > 0
-		u.ownLease = u.ownLease && (s.Verb != engine.Acquire || s.Owner == s.Client)
+		u.ownLease = u.ownLease && !s.Steal && (s.Verb != engine.Acquire || s.Owner == s.Client)
 		u.clocks = u.clocks || s.Verb == engine.ClientClock || s.Verb == engine.ServerClock || s.Frozen
 		u.counters = u.counters ||
 			s.Verb == engine.ServerRestart && s.Restart == engine.RestartWiped && counters

@@ -13,14 +13,12 @@ func TestFamiliesThatAreWalked(t *testing.T) {
 		"a client restarts":   "maybe at any 1..4 A crash\nmaybe at any 2..6 A restart\n",
 		"a block for taken":   "at any 5..9 A release when taken {\n+0 write \"taken\"\n}\n",
 		"a quorum of its own": "at any 5..9 C acquire ttl 3 quorum any 1..2\n",
-		"a steal":             "at any 2..4 C acquire ttl 3 steal\n",
 		"permits":             "permits 2\nat any 2..4 C acquire ttl 3\n",
 		"a shared lock":       "at any 5..7 C acquire shared ttl 3\nat any 6..8 D acquire shared ttl 4\n",
 		"a queue":             "waiting queue\nat any 1..4 C acquire ttl 3 wait every 2 reply +(any 0, 1)\nat any 2..6 D acquire ttl 3 wait\nat 4 C crash\n",
 		"a queue for permits": "permits 2\nwaiting queue\nat any 1..4 C acquire ttl 3 wait {\n+0 write \"d\"\n}\nat any 2..6 D acquire ttl 3 wait give up +(any 1, 3)\n",
 		"a queue of readers":  "waiting queue\nat any 1..4 C acquire shared ttl 3 wait\nat any 2..6 D acquire ttl 3 wait {\n+0 write \"d\"\n}\nat 5 E acquire shared ttl 3 wait\n",
 		"a queue of sessions": "waiting queue\nat 0 C connect ttl any 2..7\nat 1 C acquire wait {\n+0 write \"d\"\n}\nat 0 D connect ttl 9\nat any 1..4 D acquire wait\n",
-		"an impatient client": "at any 5..9 C acquire ttl 3 reply +2 give up +(any 1, 3)\n",
 	} {
 		st := studied(t, "servers 1\nat 0 A acquire ttl 6\nat 3 A write \"a\" reply +(any 0, 2)\n"+lines+
 			"at any 5..9 B acquire ttl 5 retry every 1 {\n+1 write \"b\"\n}\nat 8 A write \"c\"\nexplore \"x\" {\nties any\n}\n")

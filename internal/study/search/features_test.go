@@ -16,6 +16,21 @@ var mergedFeatures = []func(set *engine.Settings, acquire *engine.Step, n engine
 	func(set *engine.Settings, s *engine.Step, n engine.Tick) {
 		set.Judge, s.Afresh = engine.JudgeObserved, n == 1
 	},
+	func(_ *engine.Settings, s *engine.Step, n engine.Tick) { s.Steal = s.TTL%2 == n%2 },
+	func(_ *engine.Settings, s *engine.Step, n engine.Tick) { s.GiveUp = n },
+	func(_ *engine.Settings, s *engine.Step, n engine.Tick) { s.Tries = n * min(s.Retry, 1) },
+	func(set *engine.Settings, _ *engine.Step, _ engine.Tick) { set.Handback = engine.HandbackEverywhere },
+	func(set *engine.Settings, _ *engine.Step, n engine.Tick) { set.DriftPercent = int(8 * n) },
+	func(set *engine.Settings, _ *engine.Step, n engine.Tick) { set.TimeoutPercent = int(8 * n) },
+	func(set *engine.Settings, _ *engine.Step, n engine.Tick) { set.TTLFactor = int(1 + n/2) },
+	func(set *engine.Settings, _ *engine.Step, _ engine.Tick) { set.RestartLeases = engine.LeasesDropped },
+	func(set *engine.Settings, _ *engine.Step, n engine.Tick) { set.Deadline = engine.Deadline(1 + n%3) },
+	func(set *engine.Settings, _ *engine.Step, n engine.Tick) {
+		set.Deadline, set.DeadlineAfter = engine.DeadlineFixed, n
+	},
+	func(set *engine.Settings, _ *engine.Step, n engine.Tick) { set.LossNotice = engine.LossNotice(1 + n%2) },
+	func(set *engine.Settings, _ *engine.Step, _ engine.Tick) { set.Overdue = engine.OverdueSend },
+	func(set *engine.Settings, _ *engine.Step, n engine.Tick) { set.RenewRetry = 1 + n%2 },
 }
 
 // withFeatures adds the pair of features that the seed selects, and to every third family a random half of the others.
@@ -52,7 +67,8 @@ func distinctLines(p *engine.Program) bool {
 func TestFeaturesAgreeWithWalking(t *testing.T) {
 	t.Parallel()
 	for name, base := range map[string]func(uint64) *engine.Program{
-		"one lock": family,
+		"one lock":   family,
+		"all faults": func(seed uint64) *engine.Program { return familyWith(seed, randprog.All) },
 		"several locks": func(seed uint64) *engine.Program {
 			p := familyWith(seed, randprog.Locks)
 			for i := range p.Steps { // watchdogs beside retries are walked

@@ -13,6 +13,7 @@ import (
 // in it. docs/laws.md has the definitions; the tests hold its verdicts against the audit's on whole records.
 type monitor struct {
 	bound   bool
+	timed   bool        // see noteTime
 	regress engine.Tick // the earliest breach of token-regress that is known since then: it may lie in the past
 	events  int32       // since the state that the walk began at
 	poll    engine.Tick // the last tick at which a retry or a watchdog asked or is to ask; -1 for none
@@ -36,7 +37,8 @@ func (o *monitor) stepOf(w int64) int32 { return int32(w >> o.locks) }
 
 func (s *Search) newMonitor() monitor {
 	locks := s.p.LockCount()
-	return monitor{bound: s.bound, regress: engine.Forever, locks: locks, granted: make([]uint64, locks)}
+	timed := s.p.Settings.Deadline != engine.DeadlineOff || s.p.Settings.Overdue == engine.OverdueSend
+	return monitor{bound: s.bound, timed: timed, regress: engine.Forever, locks: locks, granted: make([]uint64, locks)}
 }
 
 // begin begins at a state: what the record holds then is not news.
@@ -89,6 +91,9 @@ func (o *monitor) look(m *walk.Walk, rec *engine.Record) Laws {
 	var broken Laws
 	for ; o.seen < len(rec.Events); o.seen++ {
 		e := &rec.Events[o.seen]
+		if o.timed {
+			o.noteTime(e, rec)
+		}
 		switch {
 		case e.Outcome == engine.Accepted, e.Outcome == engine.Performed && e.Reason == engine.ReasonNone:
 			broken |= o.accepted(m, rec.Program, &rec.Writes[e.Index])
@@ -132,6 +137,15 @@ func (o *monitor) look(m *walk.Walk, rec *engine.Record) Laws {
 		}
 	}
 	return broken
+}
+
+// noteTime counts an event, and the end of a pause, as a poll. Deadlines and overdue renewals consult the horizon without leaving an
+// event, so with them anything after the horizon may depend on it.
+func (o *monitor) noteTime(e *engine.Event, rec *engine.Record) {
+	o.poll = max(o.poll, e.At.Tick)
+	if e.Verb == engine.Pause {
+		o.poll = max(o.poll, rec.Pauses[e.Index].End)
+	}
 }
 
 // believedTwice tells whether two clients believe that they hold one lock.
@@ -291,13 +305,13 @@ func freeLock(m *walk.Walk, p *engine.Program, s *engine.Step, lock int32, tick 
 	n, first := 0, lock*int32(p.Settings.Servers)
 	if s.Servers.Len() == 0 {
 		for sv := range int32(p.Settings.Servers) {
-			if m.Free(s.Client, first+sv, s.TTL, tick) {
+			if m.Admits(s, first+sv, tick) {
 				n++
 			}
 		}
 	}
 	for _, sv := range p.ServerIDs[s.Servers.Lo:s.Servers.Hi] {
-		if m.Free(s.Client, first+sv, s.TTL, tick) {
+		if m.Admits(s, first+sv, tick) {
 			n++
 		}
 	}

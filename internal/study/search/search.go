@@ -269,6 +269,9 @@ func (s *Search) run() way {
 		// The monitor looks before Look does, which may go on to what pauses hold up later.
 		w.note(s.mon.look(s.m, s.rec), s.m.Now().Tick)
 		w.fork = s.m.Look()
+		if s.mon.seen < len(s.rec.Events) { // a deadline passed
+			w.note(s.mon.look(s.m, s.rec), s.m.Now().Tick)
+		}
 		if len(s.mon.starving) > 0 && w.fork.Kind != walk.ForkDone {
 			s.mon.wait(s.m, s.p, w.fork.Tick)
 		}
