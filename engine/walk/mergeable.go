@@ -1,6 +1,8 @@
 package walk
 
 import (
+	"cmp"
+
 	"dlock/engine"
 	"dlock/internal/sim/feature"
 )
@@ -26,24 +28,49 @@ var (
 
 // Mergeable reports whether snapshots cover the whole state of a program. If not, its members are walked one by one.
 func Mergeable(p *engine.Program) bool {
+	name, _ := Unmergeable(p)
+	return name == ""
+}
+
+// Unmergeable returns the first feature of a program that snapshots do not cover, or "", and the step that uses it, if any.
+// The name is that of a verb, a guard, or a field of engine.Settings, engine.Step or engine.Program.
+func Unmergeable(p *engine.Program) (string, *engine.Step) {
 	for lock := range int32(p.LockCount()) {
-		if s := p.SettingsOf(lock); mergedSettings.Unsupported(s) != "" || !mergedValues(s) {
-			return false
+		s := p.SettingsOf(lock)
+		if name := cmp.Or(mergedSettings.Unsupported(s), unmergedValue(s)); name != "" {
+			return string(name), nil
 		}
 	}
 	for i := range p.Steps {
-		if s := &p.Steps[i]; mergedSteps.Unsupported(p, s) != "" || s.If > engine.CondValid || s.Restart > engine.RestartWiped ||
-			s.Repeat == engine.AfterOutcome && s.Repeats() {
-			return false
+		s := &p.Steps[i]
+		if name := cmp.Or(mergedSteps.Unsupported(p, s), named("If", s.If > engine.CondValid), named("Restart", s.Restart > engine.RestartWiped),
+			named("K", s.Repeat == engine.AfterOutcome && s.Repeats())); name != "" {
+			return string(name), s
 		}
 	}
-	return mergedProgram.Unsupported(p) == ""
+	return string(mergedProgram.Unsupported(p)), nil
 }
 
-// mergedValues bounds the values of settings, so that a new word of an old setting is unsupported too.
-func mergedValues(s *engine.Settings) bool {
-	return s.Permits <= 1 && s.Judge <= engine.JudgeObserved && s.Fencing <= engine.FencingStrict && s.FenceAt <= engine.FenceAtGrant &&
-		s.Handback <= engine.HandbackEverywhere && s.Tokens <= engine.TokensOrdered && s.Waiting <= engine.ByQueue &&
-		s.Deadline <= engine.DeadlineFixed && s.LossNotice <= engine.LossSilent && s.Overdue <= engine.OverdueSend &&
-		(s.RestartLeases == engine.LeasesKept || s.RestartLeases == engine.LeasesDropped)
+// unmergedValue bounds the values of settings, so that a new word of an old setting is unsupported too.
+func unmergedValue(s *engine.Settings) feature.Name {
+	return cmp.Or(
+		named("Permits", s.Permits > 1),
+		named("Judge", s.Judge > engine.JudgeObserved),
+		named("Fencing", s.Fencing > engine.FencingStrict),
+		named("FenceAt", s.FenceAt > engine.FenceAtGrant),
+		named("Handback", s.Handback > engine.HandbackEverywhere),
+		named("Tokens", s.Tokens > engine.TokensOrdered),
+		named("Waiting", s.Waiting > engine.ByQueue),
+		named("Deadline", s.Deadline > engine.DeadlineFixed),
+		named("LossNotice", s.LossNotice > engine.LossSilent),
+		named("Overdue", s.Overdue > engine.OverdueSend),
+		named("RestartLeases", s.RestartLeases != engine.LeasesKept && s.RestartLeases != engine.LeasesDropped),
+	)
+}
+
+func named(name feature.Name, used bool) feature.Name {
+	if used {
+		return name
+	}
+	return ""
 }

@@ -95,6 +95,9 @@ func (st *Study) explore(ctx context.Context, p *compile.Plan, o Options) (*Expl
 		}
 	}
 	if ex.err == nil {
+		if o.Notice != nil && !o.Brute && len(ex.mine) > 0 {
+			ex.previewEnumeration()
+		}
 		ex.run(ctx, o.Jobs)
 	}
 	if _, expected := stops(ex.err); !expected {

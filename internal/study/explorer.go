@@ -33,6 +33,8 @@ type explorer struct {
 	notice   func(string)
 
 	formerHorizon engine.Tick // cache of oldHorizon
+	announced     sync.Once   // see announce
+	explained     sync.Once   // spares later slices explainEnumeration
 
 	mu      sync.Mutex
 	total   *familyTally
@@ -101,6 +103,9 @@ func (e *explorer) slice(ctx context.Context, s *slicer, slice int64) *found {
 	if !e.walk {
 		f.tally, f.err = s.count(ctx, slice)
 		f.search = s.search
+		if errors.Is(f.err, errWalk) {
+			e.explained.Do(func() { e.explainEnumeration(s, slice) })
+		}
 	}
 	if errors.Is(f.err, errWalk) {
 		f.held = zeros(len(e.claims))

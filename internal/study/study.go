@@ -61,7 +61,7 @@ type Options struct {
 	Each func(Cell)
 	// MaxWork bounds the steps, events and requests of all cells together; beyond it the error is ErrWork. 0 is no limit.
 	MaxWork int64
-	// Notice, if set, is told when work in Parts cannot be reused.
+	// Notice, if set, is told when work in Parts cannot be reused, and when a family has to be enumerated.
 	Notice func(string)
 }
 

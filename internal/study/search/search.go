@@ -111,7 +111,7 @@ func New(p *engine.Program, limit int) (*Search, error) {
 // before is gone.
 func (s *Search) Reset(p *engine.Program) error {
 	s.p = nil
-	if len(p.Clients) > MaxClients || len(p.Holes) > MaxHoles || keepsAndWaits(p) || !walk.Mergeable(p) {
+	if ObstacleOf(p).What != "" {
 		return ErrTrait
 	}
 	s.p, s.bound, s.known, s.saved, s.err = lockstep(p), false, false, nil, nil
