@@ -5,7 +5,7 @@ type ItemKind uint8
 
 // The kinds of items, each with what it is of.
 const (
-	ItemStep     ItemKind = iota // a step takes its turn; Arg is its client's life, if it follows an outcome or a pause put it off
+	ItemStep     ItemKind = iota // a step takes its turn; Arg is its client's life, if it follows an outcome or a pause put it off, else None
 	ItemEvery                    // a step of an every line takes its turn once more
 	ItemPoll                     // a trial asks again
 	ItemRenew                    // a step's watchdog renews; Arg is the watchdog's generation

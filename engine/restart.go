@@ -79,8 +79,7 @@ func (w *World) ofOldLife(it *Item) bool {
 	life := w.Clients[it.Client].Life
 	switch it.Kind {
 	case ItemStep:
-		s := &w.p.Steps[it.Of]
-		return (s.Repeat == AfterOutcome || s.At != it.Tick) && it.Arg != life
+		return it.Arg != None && it.Arg != life
 	case ItemEvery:
 		return w.p.Steps[it.Of].Repeat == AfterOutcome && it.Arg != life
 	case ItemPoll, ItemLook, ItemLeave:

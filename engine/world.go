@@ -158,7 +158,7 @@ func (w *World) start(p *Program, rec *Record) {
 	w.Horizon = p.Settings.Horizon
 	for _, i := range p.Roots {
 		s := &p.Steps[i]
-		it := Item{Tick: s.At, Line: s.Line, Server: None, Client: s.Client, Of: i, Hole: s.Hole}
+		it := Item{Tick: s.At, Line: s.Line, Server: None, Client: s.Client, Of: i, Arg: None, Hole: s.Hole}
 		if s.Repeat == Every {
 			if s.At > s.Last {
 				continue

@@ -36,6 +36,9 @@ func (w *Walk) findAlike() {
 		return
 	}
 	a.list(p)
+	if w.uses.restarts {
+		a.keepInitials(p)
+	}
 	for c := range a.odd {
 		if a.odd[c] || a.grouped[c] {
 			continue
@@ -82,6 +85,18 @@ func (a *alike) list(p *engine.Program) {
 	}
 	for c := range a.holes {
 		a.holes[c] = slices.DeleteFunc(a.holes[c], func(h int32) bool { return a.holeOf[h] == engine.None })
+	}
+}
+
+// keepInitials singles out the clients that write an initial value. A restart brings that value back, and it must not be renamed
+// with their texts.
+func (a *alike) keepInitials(p *engine.Program) {
+	for _, i := range a.writes {
+		for lock := range int32(p.LockCount()) {
+			if s := &p.Steps[i]; p.Texts[s.Text] == p.SettingsOf(lock).Initial {
+				a.single(s.Client)
+			}
+		}
 	}
 }
 

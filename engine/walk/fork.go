@@ -46,12 +46,12 @@ again:
 				continue
 			}
 			gone := w.gone(it)
-			if gone && !w.whole {
+			if gone && !w.whole && w.dropped(it) {
 				// A snapshot leaves it out, and with it or without it the walk has to say the same.
 				w.world.Remove(i)
 				continue again
 			}
-			if !gone && it.Hole != 0 {
+			if it.Hole != 0 {
 				if due < 0 || it.Before(&w.world.Queue[due]) {
 					due = i
 				}

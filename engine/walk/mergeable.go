@@ -17,7 +17,7 @@ var (
 	mergedSteps = feature.Steps{
 		Verbs: []engine.Verb{engine.Acquire, engine.Renew, engine.Release, engine.Read, engine.Append, engine.Write, engine.Do, engine.Check,
 			engine.Notice, engine.Pause, engine.Crash, engine.WatchdogStop, engine.Assume, engine.ClientClock, engine.ServerCrash,
-			engine.ServerRestart, engine.ServerClock, engine.ServerRevoke, engine.ResourceForget, engine.Cut, engine.Heal},
+			engine.ServerRestart, engine.ServerClock, engine.ServerRevoke, engine.ResourceForget, engine.Cut, engine.Heal, engine.ClientRestart},
 		Guards: engine.GuardVersion | engine.GuardLock | engine.GuardBefore | engine.GuardOnce,
 		Fields: feature.Allow[engine.Step]("Line", "Repeat", "Verb", "Client", "Lock", "Of", "At", "K", "Last", "TTL", "Servers", "Resource",
 			"Also", "Afresh", "Retry", "RetryUntil", "RetryPlus", "Watchdog", "Owner", "Recreate", "Text", "If", "Guards", "Before", "BeforePlus",

@@ -66,7 +66,7 @@ func (w *Walk) saveSights(out *writer, horizon bool) {
 		out.num(int64(w.rec.Editions[w.world.Servers[sv].Edition].TTL))
 		for n := range int32(len(w.world.Clients)) {
 			c := w.alike.inClient(n)
-			asks := (w.live.active[c] || w.waits[c]) && !w.world.Clients[c].Crashed
+			asks := (w.live.active[c] || w.waits[c]) && (w.uses.restarts || !w.world.Clients[c].Crashed)
 			over, seen := w.lastSight(c, sv)
 			out.optionalTick(over, asks && seen)
 			if horizon {

@@ -8,12 +8,19 @@ type ranks struct {
 	versions []int64
 	tokens   []int64
 	exact    bool // tokens stand as they are
+	fromZero bool // version 0 of every resource keeps its number, since a restarted client has it again
 }
 
 // apart keeps the numbers of different locks and resources apart: none is as large.
 func apart(of int32, n int64) int64 { return int64(of)<<48 | n }
 
-func (r *ranks) version(resource int32, n int64) int64 { return order(r.versions, apart(resource, n)) }
+func (r *ranks) version(resource int32, n int64) int64 {
+	rank := order(r.versions, apart(resource, n))
+	if r.fromZero {
+		rank -= order(r.versions, apart(resource, 0))
+	}
+	return rank
+}
 
 func (r *ranks) token(lock int32, n int64) int64 {
 	if r.exact || n <= 0 {
@@ -64,7 +71,7 @@ func insert(sorted []int64, n int64) []int64 {
 // run, or where one can start again: there their distances matter.
 func (w *Walk) saveRanks(l *liveSet) {
 	r := &l.rank
-	l.values = l.values[:0]
+	l.values, r.fromZero = l.values[:0], w.uses.restarts
 	r.versions, r.tokens, r.exact = append(r.versions[:0], 0), append(r.tokens[:0], 0), w.uses.counters
 	for i := range w.world.Resources {
 		of := &w.world.Resources[i]

@@ -76,6 +76,9 @@ func (w *Walk) Restore(snap []byte, now engine.Tick, horizon bool) []byte {
 	for n := r.num(); n > 0; n-- {
 		w.loadOp(&r)
 	}
+	if w.uses.restarts {
+		w.loadLives(&r)
+	}
 	w.loadOrphans(&r)
 	for n := r.num(); n > 0; n-- {
 		w.loadItem(&r)
@@ -391,6 +394,10 @@ func (w *Walk) loadItem(r *reader) {
 		}
 		w.world.Answers = append(w.world.Answers, a)
 		it.Arg = int32(len(w.world.Answers) - 1)
+	case engine.ItemStep:
+		if w.uses.restarts {
+			it.Arg = int32(r.num())
+		}
 	case engine.ItemRenew:
 		it.Arg = 1
 	}

@@ -259,6 +259,9 @@ func (w *Walk) saveItem(out *writer, it *engine.Item) {
 		out.num(int64(w.live.trialNo[it.Of]))
 	default:
 		out.num(int64(w.alike.step(w.p, it.Of)))
+		if w.uses.restarts && it.Kind == engine.ItemStep {
+			out.num(w.lifeOf(it))
+		}
 		if it.Kind == engine.ItemRenew && w.locks > 1 {
 			out.num(int64(it.Lock))
 		}

@@ -151,6 +151,9 @@ func (w *Walk) save(dst []byte, horizon bool) []byte {
 	for _, o := range l.ops {
 		w.saveOp(&out, &w.world.Ops[o])
 	}
+	if w.uses.restarts {
+		w.saveLives(&out)
+	}
 	w.saveOrphans(&out)
 	out.num(int64(len(l.order)))
 	for _, q := range l.order {
@@ -182,7 +185,7 @@ func (w *Walk) collect(l *liveSet) {
 	l.order = l.order[:0]
 	for i := range w.world.Queue {
 		it := &w.world.Queue[i]
-		if w.gone(it) || it.Kind == engine.ItemDeadline {
+		if w.dropped(it) || it.Kind == engine.ItemDeadline {
 			continue
 		}
 		l.order = append(l.order, int32(i))

@@ -16,6 +16,7 @@ type uses struct {
 	once      bool // "guard once" asks the resource which effects it knows
 	observed  bool // some lock has judge observed
 	deadlines bool // clients have renewal deadlines
+	restarts  bool // a client may restart
 	ownLease  bool // a client's lease is its own: the servers' clocks judge, owners are checked and have one client each
 }
 
@@ -39,6 +40,7 @@ func usesOf(p *engine.Program) uses {
 	for i := range p.Steps {
 		s := &p.Steps[i]
 		u.valid = u.valid || s.If == engine.CondValid
+		u.restarts = u.restarts || s.Verb == engine.ClientRestart
 		u.cuts = u.cuts || s.Verb == engine.Cut
 		u.once = u.once || s.Guards&engine.GuardOnce != 0
 		u.releases = u.releases || s.Verb == engine.Release

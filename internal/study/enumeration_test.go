@@ -11,7 +11,7 @@ func TestEnumerationIsAnnouncedOnce(t *testing.T) {
 		{"at 1 B acquire ttl 2 steal", ""},
 		{"permits 2", "test.dlk:2: `permits` prevents"},
 		{"profile etcd", "test.dlk:2: `restart-leases` prevents"},
-		{"maybe at 4 A restart", "test.dlk:2: `restart` prevents"},
+		{"maybe at 4 B acquire ttl 2 quorum 1", "test.dlk:2: `quorum` prevents"},
 		{"at 1 B acquire shared ttl 2", "test.dlk:2: `shared` prevents"},
 		{"expect at 3 A holds", "test.dlk:2: `expect at 3 A holds` prevents"},
 		{"at 0 A acquire ttl 9 watchdog every 2", "test.dlk: a client that waits while its own watchdog runs prevents"},

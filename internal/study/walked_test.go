@@ -10,7 +10,6 @@ import (
 func TestFamiliesThatAreWalked(t *testing.T) {
 	effort.Slow(t, "it walks every member of each family twice")
 	for name, lines := range map[string]string{
-		"a client restarts":   "maybe at any 1..4 A crash\nmaybe at any 2..6 A restart\n",
 		"a block for taken":   "at any 5..9 A release when taken {\n+0 write \"taken\"\n}\n",
 		"a quorum of its own": "at any 5..9 C acquire ttl 3 quorum any 1..2\n",
 		"permits":             "permits 2\nat any 2..4 C acquire ttl 3\n",

@@ -80,9 +80,21 @@ func TestFeaturesAgreeWithWalking(t *testing.T) {
 			}
 			return p
 		},
+		"restarts": func(seed uint64) *engine.Program {
+			p := familyWith(seed, randprog.Walked|randprog.Locks*randprog.Features(seed%3/2))
+			for i := range p.Steps {
+				p.Steps[i].Quorum = 0
+			}
+			return p
+		},
 		"symmetric clients": func(seed uint64) *engine.Program {
 			for next := seed; ; next += 1 << 20 {
 				if p := doubles(next); p != nil && distinctLines(p) {
+					for i := range p.Steps {
+						if s := &p.Steps[i]; s.Verb == engine.Assume {
+							s.Verb = engine.ClientRestart
+						}
+					}
 					if _, _, err := walked(p, mostWalked/10); err == nil {
 						return p
 					}

@@ -101,6 +101,8 @@ func (o *monitor) look(m *walk.Walk, rec *engine.Record) Laws {
 			if (e.Reason == engine.ReasonStale || e.Reason == engine.ReasonStrict) && m.Holds(e.Client, rec.Program.Steps[e.Step].Lock) {
 				broken |= 1 << audit.RefusedHolder
 			}
+		case e.Verb == engine.ClientRestart:
+			o.starving = slices.DeleteFunc(o.starving, func(w int64) bool { return rec.Program.Steps[o.stepOf(w)].Client == e.Client })
 		case e.Outcome == engine.Waiting:
 			// The horizon ends the retrying now if it comes before the next poll, even one that a crash would prevent.
 			o.poll = max(o.poll, e.At.Tick+rec.Program.Steps[e.Step].Retry)

@@ -23,14 +23,14 @@ const (
 	Renewals                      // renew and watchdogs
 	Guards                        // resource-side guards
 	Settings                      // every setting away from its default, not only those of Basic
-	Walked                        // what a search merges no states of, so that it is no part of All: restarts, a quorum of one's own
+	Walked                        // restarts, observed leases, steal, give up and a quorum of one's own; not in All
 	NoReacts                      // takes away: blocks and conditions, so that no step depends on an outcome
 	Locks                         // several locks and resources, and acquires that take more than one; not in All
 	Effects                       // work that cannot be taken back, in the place of some writes; not in All
 	Sessions                      // locks that live as long as a session; not in All, since no search merges their states
 	Shares                        // locks with permits, and locks that are shared; not in All
 	Queues                        // locks with a queue, and clients that wait there; not in All
-	Policies                      // deadlines, counted re-entry and the other settings that no search merges; not in All
+	Policies                      // deadlines, counted re-entry and the other settings of profiles; not in All
 
 	Basic Features = 0
 	All            = Messages | Faults | Clocks | Renewals | Guards | Settings
