@@ -40,3 +40,41 @@ func TestFamiliesThatAreWalked(t *testing.T) {
 		}
 	}
 }
+
+func TestIdenticalServersKeepTheOrdersOfTheirMessages(t *testing.T) {
+	for _, lines := range []string{
+		"every 1 from 1 to 3 A check arrives +1 reply +2",
+		"at 0 A acquire ttl 9 reply +3\nat 1 A restart",
+		"at 0 A acquire ttl 9 retry every 1 tries 2 arrives +1 reply +3 give up +1",
+	} {
+		st := studied(t, "servers 3\n"+lines+"\nat any 2..4 B acquire ttl 2\nexplore \"x\" {\nties any\n}\n")
+		var got [2]*Explore
+		for i := range got {
+			f, err := st.Do(t.Context(), Options{Brute: i == 1})
+			if err != nil {
+				t.Fatalf("%s: %v", lines, err)
+			}
+			got[i] = f.Items[0].Explore
+		}
+		if got[0].Walked || got[0].Members.Cmp(got[1].Members) != 0 {
+			t.Errorf("%s: %v members (walked: %v), and %v by enumeration", lines, got[0].Members, got[0].Walked, got[1].Members)
+		}
+	}
+}
+
+// The overdue renewal of a stopped watchdog is no work, so it does not move its client's deferred steps behind later lines.
+func TestStoppedWatchdogDoesNotReorderDeferredSteps(t *testing.T) {
+	f, err := studied(t, `renew-overdue send
+at 1 A check when yes {
+  +4 write "A"
+}
+at 8 B write "B"
+at 0 A acquire ttl 20 watchdog every 4
+at 2 A watchdog stop
+at 3 A pause for 5
+expect final "B"
+`).Do(t.Context(), Options{})
+	if err != nil || f.Failed() {
+		t.Errorf("A's write did not come first: %v", err)
+	}
+}
