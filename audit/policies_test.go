@@ -17,7 +17,7 @@ func soundProgram(seed uint64) *engine.Program {
 	p := randprog.New(seed, randprog.Settings|randprog.Policies|randprog.Renewals|randprog.Faults|extras[seed%4])
 	set := &p.Settings
 	set.Servers, set.Quorum, set.Judge, set.OwnerCheck, set.Horizon = 1, 1, engine.JudgeServer, true, 120
-	set.Margin = 0 // a reentrant acquire that the margin denies has still shortened the lease
+	set.Validity, set.DriftPercent = false, 0 // a reentrant acquire that is denied as too late has still shortened the lease
 	shares := slices.ContainsFunc(p.Steps, func(s engine.Step) bool { return s.Shared })
 	clear(p.ServerIDs)
 	harmful := []engine.Verb{engine.Pause, engine.Assume, engine.Check, engine.ServerRestart, engine.ServerRevoke}

@@ -43,7 +43,7 @@ function points({ runs, golden }) {
     } else if (golden.state === 'missing') {
       message = new vscode.TestMessage('There is no golden yet. Run this test with the profile "Record goldens".');
     }
-    all.push({ label: 'the transcript equals its golden', line: difference?.line ?? 0, message });
+    all.push({ label: golden.outdated ? 'the results equal its golden' : 'the transcript equals its golden', line: difference?.line ?? 0, message });
   }
   return all;
 }

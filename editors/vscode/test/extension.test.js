@@ -69,7 +69,7 @@ test('the test explorer shows claims, goldens and errors', { timeout: 60_000 }, 
   assert.match(await run('Test', good), /^passed: expect.*\nfailed: .*There is no golden yet.*\nfailed: file$/);
   assert.equal(await run('Record goldens', good), passed);
   assert.equal(await run('Test', good), passed);
-  assert.match(await run('Test', good.replace('5', '6')), /failed: the transcript.*ttl 5.* => .*ttl 6/);
+  assert.match(await run('Test', good.replace('5', '6')), /failed: the transcript.*ttl=5.* => .*ttl=6/);
   assert.match(await run('Test', good.replace('granted', 'denied')), /^failed: expect at 0 A denied: A was granted at 0/);
   assert.match(await run('Test', text), /^errored: file: `aquire` is not a verb$/);
   settings.path = path.join(dir, 'no-dlock');
