@@ -30,7 +30,7 @@ func handle(r request) message {
 		return hello(r)
 	}
 	entry, _ := candidates.LoadOrStore(r.Lock, &candidate{name: r.Lock})
-	c := entry.(*candidate)
+	c, _ := entry.(*candidate)
 	switch r.Op {
 	case "acquire":
 		return c.acquire(r)

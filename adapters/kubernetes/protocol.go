@@ -57,8 +57,9 @@ var stdout sync.Mutex
 
 func send(m message) {
 	stdout.Lock()
-	defer stdout.Unlock()
-	if err := json.NewEncoder(os.Stdout).Encode(m); err != nil {
+	err := json.NewEncoder(os.Stdout).Encode(m)
+	stdout.Unlock()
+	if err != nil {
 		log.Fatal(err)
 	}
 }

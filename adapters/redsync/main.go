@@ -77,7 +77,8 @@ func (c *client) handle(r request) answer {
 	m := c.locks.NewMutex(r.Lock)
 	held, holds := c.held.Load(r.Lock)
 	if holds {
-		*m = *held.(*redsync.Mutex)
+		previous, _ := held.(*redsync.Mutex)
+		*m = *previous
 	}
 	switch r.Op {
 	case "acquire":
@@ -98,7 +99,7 @@ func (c *client) handle(r request) answer {
 		}
 		return outcome(ok, err, "released", "expired")
 	case "check":
-		ok, err := m.ValidContext(ctx) // Deprecated, but the only call that asks the servers.
+		ok, err := m.ValidContext(ctx) //nolint:staticcheck // deprecated, but the only call that asks the servers.
 		return outcome(ok, err, "yes", "no")
 	case "valid":
 		return outcome(time.Now().Before(m.Until()), nil, "yes", "no")
