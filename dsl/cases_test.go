@@ -292,7 +292,7 @@ func checkFormat(t *testing.T, src []byte) {
 	if len(refused) > 0 || !bytes.Equal(again, out) {
 		t.Fatalf("not stable: %v\n%s\n---\n%s", refused, out, again)
 	}
-	if got, wanted := tokensOf(out), tokensOf(src); !slices.Equal(got, wanted) {
+	if got, wanted := tokensOf(out), tokensOf(Normalise(src)); !slices.Equal(got, wanted) {
 		t.Fatalf("the words changed:\n%q\n%q", got, wanted)
 	}
 	after, ds2 := Parse("x.dlk", out)
