@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"dlock/internal/replay/adapter"
+	"dlock/internal/testutil/effort"
 )
 
 // buildAdapter skips the test unless the programs are installed.
@@ -19,9 +20,7 @@ func buildAdapter(t *testing.T, dir string, programs ...string) *adapter.Adapter
 		t.Skip("adapters do not run on Windows")
 	}
 	for _, program := range programs {
-		if _, err := exec.LookPath(program); err != nil {
-			t.Skip(err)
-		}
+		effort.Program(t, program)
 	}
 	a, err := adapter.Load(dir)
 	if err != nil {
