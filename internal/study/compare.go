@@ -41,7 +41,7 @@ func Diff(a, b *Run) Difference {
 		Grants:  slices.EqualFunc(x.Grants, y.Grants, sameGrant),
 		Leases:  slices.EqualFunc(x.Leases, y.Leases, sameLease),
 		Holders: slices.Equal(a.Audit.Holders, b.Audit.Holders),
-		Final:   x.Value(x.Final) == y.Value(y.Final),
+		Final:   x.FinalText() == y.FinalText(),
 	}
 	d.Lock = d.Grants && d.Leases && slices.EqualFunc(x.Attempts, y.Attempts, sameAttempt) &&
 		slices.EqualFunc(x.Votes, y.Votes, sameVote) && slices.EqualFunc(x.Promises, y.Promises, samePromise)

@@ -426,3 +426,20 @@ func TestKeptInAll(t *testing.T) {
 		t.Errorf("%d cells are kept", kept)
 	}
 }
+
+func TestDiffComparesEveryResource(t *testing.T) {
+	run := func(text string) *Run {
+		st, ds := New(parsed(t, "lock x { }\nlock y { }\nat 0 A write \"a\" to x\nat 1 A write \""+text+"\" to y\n"), nil)
+		if st == nil {
+			t.Fatal(ds)
+		}
+		f, err := st.Do(context.Background(), Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return f.Items[0].Run
+	}
+	if d := Diff(run("b"), run("c")); d.Final || d.Same() {
+		t.Error("runs that leave different values in the second resource count as the same")
+	}
+}
