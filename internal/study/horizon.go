@@ -14,9 +14,9 @@ import (
 func cutoff(b *compile.Binder, covered bool, rec *engine.Record, rep *audit.Report) *rerun.Cutoff {
 	switch {
 	case b.SetsHorizon():
-		return cmp.Or(rerun.CheckHorizon(rec, rep, b.LastClaimTick()), rerun.LateGrant(rec))
+		return cmp.Or(rerun.CheckHorizon(rec, rep, b.LastClaimTick()), rerun.Unsettled(rec))
 	case covered:
-		return rerun.LateGrant(rec)
+		return rerun.Unsettled(rec)
 	case rec.Limit != engine.NoLimit:
 		return nil
 	}

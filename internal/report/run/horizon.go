@@ -14,6 +14,9 @@ func Cutoff(c *rerun.Cutoff, clients []string, u words.Unit) string {
 	if g := c.Late; g != nil {
 		return cuts + ": " + clients[g.Client] + " is granted the lock at " + u.Tick(g.Heard.Tick) + ", after renewals stopped there. End its retries with `until`."
 	}
+	if l := c.Livelock; l != nil {
+		return clients[l.Client] + " is still winning votes at `horizon " + u.Tick(c.At) + "`, so another horizon may end this run differently."
+	}
 	if c.Longer == 0 {
 		return cuts + ", and what would follow is not known: it takes more retries or renewals than one run may have. Use longer periods or fewer servers."
 	}

@@ -62,9 +62,9 @@ func rounds(p *engine.Program) bool {
 }
 
 // actsAtHorizon reports whether a `when denied` block ran because the horizon ended a retry. Such a block moves with the horizon,
-// and so does a late grant, which the verdict names.
+// and so do a late grant and a livelock, which the verdict names.
 func actsAtHorizon(rec *engine.Record) bool {
-	return rerun.LateGrant(rec) != nil || slices.ContainsFunc(rec.Trials, func(t engine.Trial) bool {
+	return rerun.Unsettled(rec) != nil || slices.ContainsFunc(rec.Trials, func(t engine.Trial) bool {
 		s := rec.Program.Steps[t.Step]
 		return t.End == engine.TrialHorizon &&
 			slices.ContainsFunc(rec.Program.Blocks[s.Blocks.Lo:s.Blocks.Hi], func(b engine.Block) bool { return b.On&(1<<engine.Denied) != 0 })
@@ -90,8 +90,25 @@ func byDefault(t *testing.T, p *engine.Program) *engine.Record {
 	return engine.Run(horizon.With(p, h))
 }
 
-func TestResultsDoNotDependOnTheTimeScale(t *testing.T) {
+// seeds starts with rare programs: livelocks, slow requests that cross the horizon, and retries that drift against each other.
+func seeds() []uint64 {
+	all := []uint64{2504, 3639, 4597, 6269, 6274, 9884, 10602, 11473}
 	for seed := range uint64(effort.Of(12_000)) {
+		all = append(all, seed)
+	}
+	return all
+}
+
+func TestAGrantAfterManyLostRoundsIsCovered(t *testing.T) {
+	for _, by := range []int64{1, 37, 1000} {
+		if got := byDefault(t, scaled(10602, by)).FinalText(); got != "CBB" {
+			t.Errorf("times %d: final value %q, want CBB", by, got)
+		}
+	}
+}
+
+func TestResultsDoNotDependOnTheTimeScale(t *testing.T) {
+	for _, seed := range seeds() {
 		p := random(seed)
 		if rounds(p) {
 			continue
@@ -109,14 +126,15 @@ func TestResultsDoNotDependOnTheTimeScale(t *testing.T) {
 }
 
 func TestALongerHorizonChangesNothing(t *testing.T) {
-	for seed := range uint64(effort.Of(12_000)) {
+	for _, seed := range seeds() {
 		p := scaled(seed, 23)
 		rec := byDefault(t, p)
 		if actsAtHorizon(rec) {
 			continue
 		}
 		for _, h := range []engine.Tick{5 * rec.Program.Settings.Horizon, horizon.ForFamily(p, 0)} {
-			if got, want := result(rec), result(engine.Run(horizon.With(p, h))); got != want {
+			longer := engine.Run(horizon.With(p, h))
+			if got, want := result(rec), result(longer); got != want && rerun.Unsettled(longer) == nil {
 				t.Errorf("seed %d: %s, but %s with horizon %d\n%s", seed, got, want, h, randtext.Write(rec.Program, false))
 			}
 		}

@@ -52,7 +52,7 @@ func follow(p *engine.Program, t *times, observed engine.Tick) story {
 	w, quiet, least := &f.world, t.quiet(), max(observed, t.last+Slack*t.unit)
 	for len(w.Queue) > 0 {
 		if next := w.Queue[0].Tick; next > max(f.end+quiet, least) {
-			if f.notePending(p); next > f.end+quiet {
+			if f.notePending(p); next > f.end+quiet && !f.mayYetChange(next, quiet) {
 				break
 			}
 		}
@@ -74,6 +74,16 @@ func follow(p *engine.Program, t *times, observed engine.Tick) story {
 		}
 	}
 	return story{needs: needs, ample: max(f.end, f.repeated) + Slack*t.unit, limit: engine.Forever}
+}
+
+// contestedRounds is how many quiet periods a run is followed while waiters still take leases from each other.
+const contestedRounds = 8
+
+// mayYetChange reports whether a run that only repeats itself deserves more time: retries with different periods drift against each
+// other, so one of them can win long after the last new event.
+func (f *follower) mayYetChange(next, quiet engine.Tick) bool {
+	n := len(f.rec.Leases)
+	return n > 0 && f.rec.Leases[n-1].Start.Tick > f.end && next <= f.end+product(quiet, contestedRounds) && f.world.Work < maxPooledWork
 }
 
 func (f *follower) begin(p *engine.Program, t *times) {

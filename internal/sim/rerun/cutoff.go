@@ -1,6 +1,9 @@
 package rerun
 
 import (
+	"cmp"
+	"slices"
+
 	"dlock/audit"
 	"dlock/engine"
 	"dlock/internal/sim/horizon"
@@ -12,8 +15,9 @@ type Cutoff struct {
 	// Longer is the horizon that was tried instead. It is 0 if the story does not end within the engine's limits.
 	Longer engine.Tick
 
-	// Late is set, and Longer is 0, if no horizon would help: see LateGrant.
-	Late *engine.Grant
+	// One of these is set, and Longer is 0, if no horizon would help: see Unsettled.
+	Late     *engine.Grant
+	Livelock *engine.Lease
 
 	// The rest is what differs with Longer.
 	Event    *engine.Event // the first outcome that the cut run lacks
@@ -84,9 +88,38 @@ func firstNewOutcome(cut, long *engine.Record) *engine.Event {
 	return nil
 }
 
-// LateGrant returns the Cutoff for a lock that is granted after the horizon has stopped another client's renewals: to a slow request, or
+// Unsettled returns the Cutoff for a run whose end depends on where it is cut, however late that is; nil for any other run.
+func Unsettled(rec *engine.Record) *Cutoff {
+	return cmp.Or(lateGrant(rec), livelock(rec))
+}
+
+// livelock returns the Cutoff for a waiter that still wins leases and loses them again at the horizon, or wins one only as the others
+// stop. Who has them last is chance.
+func livelock(rec *engine.Record) *Cutoff {
+	h := rec.Program.Settings.Horizon
+	if len(rec.Leases) == 0 || !slices.ContainsFunc(rec.Trials, func(t engine.Trial) bool { return t.End == engine.TrialHorizon }) {
+		return nil
+	}
+	since := h - horizon.Quiet(rec.Program)
+	for _, l := range slices.Backward(rec.Leases) {
+		if l.Start.Tick < since {
+			break
+		}
+		if l.Attempt == engine.None || l.End.Tick == l.Start.Tick || l.Start.Tick < h && l.End.Tick > h {
+			continue
+		}
+		a := &rec.Attempts[l.Attempt]
+		if t := &rec.Trials[a.Trial]; a.Sent.Tick > t.First && (t.End == engine.TrialHorizon || t.Ended.Tick > h) {
+			lost := l
+			return &Cutoff{At: h, Livelock: &lost}
+		}
+	}
+	return nil
+}
+
+// lateGrant returns the Cutoff for a lock that is granted after the horizon has stopped another client's renewals: to a slow request, or
 // in a `when denied` block. Such a grant moves with the horizon. It returns nil if there is none.
-func LateGrant(rec *engine.Record) *Cutoff {
+func lateGrant(rec *engine.Record) *Cutoff {
 	h := rec.Program.Settings.Horizon
 	if len(rec.Grants) == 0 || rec.Grants[len(rec.Grants)-1].Heard.Tick <= h {
 		return nil
