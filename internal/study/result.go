@@ -155,15 +155,16 @@ const MaxFailures = 5
 
 // Sweep is a sweep block after all of its cells ran.
 type Sweep struct {
-	Name    string
-	Line    int
-	Millis  bool // its file has units
-	Axes    []Axis
-	Clients []string // what the lists of a cell are ordered by
-	Cells   int64
-	Beside  []audit.Law          // the laws that it has nothing to do with
-	Broken  [audit.NumLaws]int64 // cells in which the law is broken
-	Clean   int64                // cells in which no law of safety is broken
+	Name     string
+	Line     int
+	Millis   bool // its file has units
+	Axes     []Axis
+	Settings []Value  // those that are the same in all cells
+	Clients  []string // what the lists of a cell are ordered by
+	Cells    int64
+	Beside   []audit.Law          // the laws that it has nothing to do with
+	Broken   [audit.NumLaws]int64 // cells in which the law is broken
+	Clean    int64                // cells in which no law of safety is broken
 	// Unbroken counts the cells in which no law at all is broken.
 	Unbroken int64
 	// Limited counts the cells that stopped at a limit of the engine, and LimitedAt is the first of them.

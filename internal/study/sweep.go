@@ -36,7 +36,7 @@ type sweeper struct {
 // cells goes by their numbers.
 func sweep(ctx context.Context, p *compile.Plan, o Options, keep bool, progress *progress) (*Sweep, error) {
 	s := &Sweep{Name: p.Name, Line: p.Line, Axes: axesOf(p), Clients: p.Clients(), Cells: p.Cells, Beside: audit.Beside(p.Outline()),
-		Millis: p.Outline().Millis}
+		Millis: p.Outline().Millis, Settings: fixedSettings(p)}
 	jobs := int64(max(o.Jobs, 1))
 	sw := &sweeper{plan: p, claims: statements(p), progress: progress, maxWork: o.MaxWork}
 	sw.said = noted(p, sw.claims, keep)
@@ -286,4 +286,14 @@ func (p *progress) add(n int64) {
 	defer p.mu.Unlock()
 	p.done += n
 	p.tell(p.done, p.total)
+}
+
+// fixedSettings returns the settings that no axis changes.
+func fixedSettings(p *compile.Plan) []Value {
+	b, cell := p.Binder(), make([]int64, len(p.Axes))
+	p.Cell(0, cell)
+	if prog, _ := b.BindShort(cell); prog == nil {
+		return nil // the worker of the first cell reports the error
+	}
+	return slices.DeleteFunc(b.Settings(), func(v Value) bool { return p.Varies(v.Name) })
 }

@@ -12,7 +12,7 @@ import (
 )
 
 func sweepBlock(s *study.Sweep) Block {
-	b := Block{Kind: "sweep", Name: s.Name, Line: s.Line}
+	b := Block{Kind: "sweep", Name: s.Name, Line: s.Line, Setup: settings(s.Settings, false, s.Millis)}
 	for _, axis := range s.Axes {
 		b.Setup = append(b.Setup, Fact{Kind: "axis", Name: axis.Name, Fields: valueList(axis.Values, study.Value.Text)})
 	}
