@@ -17,7 +17,9 @@ import (
 	"dlock/internal/source/display"
 )
 
-//go:embed templates
+// The underscore hides the Go template, a main package, from `go install ./...`.
+//
+//go:embed _templates
 var templates embed.FS
 
 var adapterLanguages = []string{"go", "python", "node"}
@@ -61,12 +63,12 @@ func adapterFiles(dir, language string) ([]disk.File, error) {
 	if strings.ContainsFunc(name, func(r rune) bool { return !strconv.IsPrint(r) }) || strings.ToValidUTF8(name, "") != name {
 		return nil, fmt.Errorf("%q cannot be the name of an adapter: it has a character that cannot be printed", name)
 	}
-	sources, err := fs.Glob(templates, "templates/"+language+"-adapter/*")
+	sources, err := fs.Glob(templates, "_templates/"+language+"-adapter/*")
 	if err != nil {
 		return nil, err
 	}
 	var files []disk.File
-	for _, source := range append(sources, "templates/lease.dlk") {
+	for _, source := range append(sources, "_templates/lease.dlk") {
 		text, err := templates.ReadFile(source)
 		if err != nil {
 			return nil, err
