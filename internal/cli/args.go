@@ -10,6 +10,15 @@ import (
 	"dlock/internal/scripttest/golden"
 )
 
+// withScriptArgs derives the check and the completion of FILE arguments from the usage line, unless the command has its own check.
+func withScriptArgs(cmd *cobra.Command) *cobra.Command {
+	checks := map[string]cobra.PositionalArgs{"FILE": oneFile, "FILE…": files, "[FILE…]": cobra.ArbitraryArgs}
+	if use := strings.Fields(cmd.Use); cmd.Args == nil && len(use) > 1 && checks[use[1]] != nil {
+		cmd.Args, cmd.ValidArgsFunction = checks[use[1]], completeFiles
+	}
+	return cmd
+}
+
 // files is cobra's check of arguments where at least one file is needed.
 func files(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {

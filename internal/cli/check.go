@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -9,10 +10,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"dlock/dsl"
-	"dlock/dsl/compile"
 	"dlock/internal/disk"
 	"dlock/internal/report"
 	"dlock/internal/report/ci"
+	"dlock/internal/report/words"
 	"dlock/internal/source/display"
 	"dlock/internal/study"
 )
@@ -32,7 +33,6 @@ Exit code 2 if there are errors. Warnings alone end with 0.`,
 		Example: `  dlock check
   dlock check --fix scenarios
   dlock check scenarios/pause.dlk`,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			beside := ""
 			if len(args) == 0 {
@@ -89,9 +89,6 @@ Exit code 2 if there are errors. Warnings alone end with 0.`,
 	return cmd
 }
 
-// fixRounds is how often a file is looked at again: a word that is right can show that the next one is not.
-const fixRounds = 10
-
 // fix writes the words that the hints of the checker propose.
 func (a *app) fix(found []input) error {
 	for _, in := range found {
@@ -102,19 +99,7 @@ func (a *app) fix(found []input) error {
 		if err != nil {
 			continue // told when it is checked
 		}
-		fixed, all := text, 0
-		for range fixRounds {
-			script, ds := compile.Parse(in.name, fixed)
-			if !ds.HasErrors() {
-				_, more := study.Open(script, nil)
-				ds = append(ds, more...)
-			}
-			next, n := dsl.Fixed(fixed, ds)
-			if n == 0 {
-				break
-			}
-			fixed, all = next, all+n
-		}
+		fixed, all := study.Fix(in.name, text)
 		if all == 0 {
 			continue
 		}
@@ -135,17 +120,8 @@ type checked struct {
 
 // String counts it in a line, and names the files that claim nothing.
 func (c checked) String() string {
-	parts := []string{count(c.files, "file"), "no errors"}
-	if c.errors > 0 {
-		parts[1] = count(c.errors, "error")
-	}
-	if c.warnings > 0 {
-		parts = append(parts, count(c.warnings, "warning"))
-	}
-	if c.unreadable > 0 {
-		parts = append(parts, fmt.Sprintf("%d unreadable", c.unreadable))
-	}
-	line := strings.Join(parts, ", ") + "\n"
+	line := count(c.files, "file") + cmp.Or(some(c.errors, words.Plural(c.errors, "error", "errors")), ", no errors") +
+		some(c.warnings, words.Plural(c.warnings, "warning", "warnings")) + some(c.unreadable, "unreadable") + "\n"
 	names := few(c.unclaimed)
 	switch len(c.unclaimed) {
 	case 0:

@@ -2,19 +2,15 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"dlock/dsl"
-	"dlock/dsl/compile"
 	"dlock/internal/report"
 	"dlock/internal/report/family"
 	"dlock/internal/study"
-	"dlock/internal/study/override"
+	"dlock/internal/study/selection"
 )
 
 func (a *app) compareCommand() *cobra.Command {
@@ -40,7 +36,7 @@ run that --run names, or else the file's first run.`,
 			}
 			words, how := assignments(args[:1], prefix)
 			if !strings.ContainsAny(prefix, "=,") {
-				words = append(scriptWords(args[:1], runNames), words...)
+				words = append(scriptWords(args[:1], runWords), words...)
 			}
 			return words, how
 		},
@@ -52,40 +48,27 @@ run that --run names, or else the file's first run.`,
 			return a.compare(cmd.Context(), s, args[1:], run, format)
 		},
 	}
-	cmd.Flags().StringVar(&run, "run", "", "the run that the configurations are about")
-	completeRuns(cmd)
+	addRun(cmd, &run, "the run that the configurations are about")
 	addFormat(cmd, &format, "text", "json", "markdown")
 	return cmd
 }
 
-func (a *app) compare(ctx context.Context, s *source, configurations []string, run, format string) error {
-	if len(configurations) > override.MaxConfigurations {
-		return fmt.Errorf("at most %d configurations can be compared", override.MaxConfigurations)
-	}
-	base, err := baseRun(s.script, run)
+func (a *app) compare(ctx context.Context, s *source, texts []string, run, format string) error {
+	configurations, err := selection.Compare(s.script, run, texts)
 	if err != nil {
 		return err
 	}
-	if len(configurations) == 1 {
-		if configurations, err = besideAsIs(s.script, base, configurations[0]); err != nil {
-			return err
-		}
-	}
 	var runs []*study.Run
+	var labels []string
 	file := &study.File{Script: s.script}
 	bar := a.progress("configurations")
 	defer bar.stop()
-	for i, text := range configurations {
-		name, over, err := configuration(s.script, base, text)
-		if err != nil {
-			return err
-		}
+	for i, c := range configurations {
 		bar.at(int64(i), int64(len(configurations)))
-		got, err := a.study(ctx, s, over, name)
+		got, err := a.study(ctx, s, c.Overrides, selection.Only(c.Run))
 		if err != nil && ctx.Err() != nil && i > 1 {
 			bar.stop()
 			a.partial(i, len(configurations), "configurations")
-			configurations = configurations[:i]
 			break
 		}
 		if err != nil || got == nil {
@@ -95,8 +78,8 @@ func (a *app) compare(ctx context.Context, s *source, configurations []string, r
 			return err
 		}
 		r := got.Items[0].Run
-		a.unfinished(text, study.Item{Run: r})
-		runs = append(runs, r)
+		a.unfinished(c.Label, study.Item{Run: r})
+		runs, labels = append(runs, r), append(labels, c.Label)
 		file.Items = append(file.Items, study.Item{Run: r})
 	}
 	bar.stop()
@@ -104,71 +87,7 @@ func (a *app) compare(ctx context.Context, s *source, configurations []string, r
 	case "json":
 		return report.JSON(a.buffered, []*study.File{file})
 	case "markdown":
-		return family.CompareMarkdown(a.buffered, runs, configurations, a.options(false))
+		return family.CompareMarkdown(a.buffered, runs, labels, a.options(false))
 	}
-	return family.Compare(a.buffered, runs, configurations, a.options(false))
-}
-
-// baseRun is the run that configurations are about: the named one, else the first, else the first explore block, which a
-// configuration may close; "" for a file without either.
-func baseRun(s *dsl.Script, run string) (string, error) {
-	names := append(blockNames(s, dsl.RunBlock), blockNames(s, dsl.ExploreBlock)...)
-	switch {
-	case run != "" && !slices.Contains(names, run):
-		return "", notTaken(s, run, dsl.RunBlock, dsl.ExploreBlock)
-	case run != "":
-		return run, nil
-	case len(names) > 0:
-		return names[0], nil
-	case len(s.Blocks) > 0:
-		return "", errors.New("the file has sweeps, but no run to start from")
-	}
-	return "", nil
-}
-
-// besideAsIs puts before a single configuration the run as the file has it: the one that the configuration changes, or the
-// first one if the configuration is another run and changes nothing.
-func besideAsIs(s *dsl.Script, base, text string) ([]string, error) {
-	only, over, err := configuration(s, base, text)
-	if err != nil {
-		return nil, err
-	}
-	plain := override.AsIs
-	if len(only) > 0 && only[0] != base && len(over) > 0 {
-		plain = only[0]
-	}
-	if len(over) == 0 && (len(only) == 0 || only[0] == base) {
-		return nil, fmt.Errorf("%q is the run as the file has it; what should it be compared with?", text)
-	}
-	return []string{plain, text}, nil
-}
-
-// configuration reads "fencing=off,servers=3", "fenced", "fenced,stall=3" or "as-is".
-func configuration(s *dsl.Script, base, text string) (only []string, over []compile.Override, err error) {
-	names := blockNames(s, dsl.RunBlock, dsl.ExploreBlock)
-	parts := override.Split(text, runNames(s))
-	if text == override.AsIs && !slices.Contains(names, override.AsIs) {
-		parts = nil
-	}
-	for i, part := range parts {
-		if i == 0 && (slices.Contains(names, part) || !strings.Contains(part, "=")) {
-			if !slices.Contains(names, part) {
-				return nil, nil, notTaken(s, part, dsl.RunBlock, dsl.ExploreBlock)
-			}
-			base = part
-			continue
-		}
-		o, err := override.Parse(part)
-		if err != nil {
-			return nil, nil, err
-		}
-		over = append(over, o)
-	}
-	if err := override.Unique(over); err != nil {
-		return nil, nil, fmt.Errorf("%s: %w", text, err)
-	}
-	if base != "" {
-		only = []string{base}
-	}
-	return only, over, nil
+	return family.Compare(a.buffered, runs, labels, a.options(false))
 }

@@ -14,13 +14,12 @@ import (
 	"dlock/internal/report/words"
 	"dlock/internal/scripttest/golden"
 	"dlock/internal/study/override"
+	"dlock/internal/study/selection"
 )
 
 // complete offers fixed words for a flag.
 func complete(cmd *cobra.Command, flag string, words ...string) {
-	register(cmd, flag, func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-		return words, cobra.ShellCompDirectiveNoFileComp
-	})
+	register(cmd, flag, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp))
 }
 
 // register cannot fail for a flag that the same function has just defined.
@@ -78,12 +77,15 @@ func assignments(scripts []string, word string) ([]string, cobra.ShellCompDirect
 	return words, alone | cobra.ShellCompDirectiveNoSpace
 }
 
-// completeRuns offers the runs of the scripts on the line. A name may be given as its file has it, with its escapes.
-func completeRuns(cmd *cobra.Command) {
+func runWords(s *dsl.Script) []string { return selection.Names(s) }
+
+// addRun registers --run, which completes to the runs of the scripts on the line. A name may have the escapes of its file.
+func addRun(cmd *cobra.Command, name *string, usage string) {
+	cmd.Flags().StringVar(name, "run", "", usage)
 	run := cmd.Flags().Lookup("run")
 	run.Value = &blockName{run.Value}
 	register(cmd, "run", func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
-		return scriptWords(args, runNames), cobra.ShellCompDirectiveNoFileComp
+		return scriptWords(args, runWords), cobra.ShellCompDirectiveNoFileComp
 	})
 }
 

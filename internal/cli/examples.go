@@ -7,10 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
-	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -18,88 +15,12 @@ import (
 	"dlock/internal/disk"
 	"dlock/internal/report"
 	"dlock/internal/scripttest/golden"
+	"dlock/internal/share/examples"
 	"dlock/internal/source/display"
-	"dlock/scenarios"
 )
 
-// example is a schedule that is part of the program.
-type example struct {
-	name string // as it is called: its path in scenarios, without the ending
-	text []byte
-}
-
-// file gives the example's path below a folder.
-func (e *example) file(dir string) string {
-	return filepath.Join(dir, filepath.FromSlash(e.name)+golden.ScriptExt)
-}
-
-// examples lists all, sorted: those at the top first, as they are the ones to begin with.
-func examples() ([]example, error) {
-	var all []example
-	err := fs.WalkDir(scenarios.Files, ".", func(name string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() {
-			return err
-		}
-		text, err := scenarios.Files.ReadFile(name)
-		all = append(all, example{strings.TrimSuffix(name, golden.ScriptExt), text})
-		return err
-	})
-	slices.SortFunc(all, func(a, b example) int {
-		if deep := strings.Count(a.name, "/") - strings.Count(b.name, "/"); deep != 0 {
-			return deep
-		}
-		return strings.Compare(a.name, b.name)
-	})
-	return all, err
-}
-
-// exampleNamed finds an example by its name, which may lack its folder or have what its path in the repository has.
-func exampleNamed(word string) (*example, error) {
-	all, err := examples()
-	if err != nil {
-		return nil, err
-	}
-	name := strings.TrimPrefix(strings.TrimSuffix(filepath.ToSlash(word), golden.ScriptExt), "scenarios/")
-	var fit []*example
-	for i := range all {
-		switch {
-		case all[i].name == name:
-			return &all[i], nil
-		case path.Base(all[i].name) == name:
-			fit = append(fit, &all[i])
-		}
-	}
-	switch len(fit) {
-	case 1:
-		return fit[0], nil
-	case 0:
-		hint := "`dlock examples` lists them"
-		if n := dsl.Nearest(name, exampleNames()); n != "" {
-			hint = fmt.Sprintf("did you mean %q?", n)
-		}
-		return nil, fmt.Errorf("there is no example %q; %s", word, hint)
-	}
-	return nil, fmt.Errorf("there are several examples %q: %s and %s", word, fit[0].name, fit[1].name)
-}
-
-// exampleNames lists the names, and those in folders also without their folder.
-func exampleNames() []string {
-	all, err := examples()
-	if err != nil {
-		return nil
-	}
-	var names []string
-	for _, e := range all {
-		names = append(names, e.name)
-		if base := path.Base(e.name); base != e.name {
-			names = append(names, base)
-		}
-	}
-	return names
-}
-
 func completeExamples(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-	return exampleNames(), cobra.ShellCompDirectiveNoFileComp
+	return examples.Names(), cobra.ShellCompDirectiveNoFileComp
 }
 
 func (a *app) examplesCommand() *cobra.Command {
@@ -133,17 +54,24 @@ names, it prints those, or writes them. A file that exists with other text is ne
 					return fmt.Errorf("-o: %w", err)
 				}
 			}
-			chosen, err := chosenExamples(args)
-			if err != nil {
-				return err
+			var chosen []examples.Example
+			if len(args) == 0 {
+				chosen = examples.All()
+			}
+			for _, name := range args {
+				e, err := examples.Find(name)
+				if err != nil {
+					return err
+				}
+				chosen = append(chosen, e)
 			}
 			switch {
 			case out != "":
-				return a.writeExamples([]disk.File{{Path: out, Text: chosen[0].text}})
+				return a.writeExamples([]disk.File{{Path: out, Text: chosen[0].Text}})
 			case dir != "":
 				var files []disk.File
 				for _, e := range chosen {
-					files = append(files, disk.File{Path: e.file(dir), Text: e.text})
+					files = append(files, disk.File{Path: filepath.Join(dir, filepath.FromSlash(e.Name)+golden.ScriptExt), Text: e.Text})
 				}
 				return a.writeExamples(files)
 			case len(args) == 0:
@@ -153,7 +81,7 @@ names, it prints those, or writes them. A file that exists with other text is ne
 				if i > 0 {
 					a.printf("\n")
 				}
-				a.printf("%s", e.text)
+				a.printf("%s", e.Text)
 			}
 			return nil
 		},
@@ -163,30 +91,14 @@ names, it prints those, or writes them. A file that exists with other text is ne
 	return cmd
 }
 
-// chosenExamples are the examples of these names, or all where there are none.
-func chosenExamples(names []string) ([]example, error) {
-	if len(names) == 0 {
-		return examples()
-	}
-	var chosen []example
-	for _, n := range names {
-		e, err := exampleNamed(n)
-		if err != nil {
-			return nil, err
-		}
-		chosen = append(chosen, *e)
-	}
-	return chosen, nil
-}
-
-func (a *app) listExamples(ctx context.Context, all []example) error {
+func (a *app) listExamples(ctx context.Context, all []examples.Example) error {
 	var lines []report.Entry
 	for _, e := range all {
-		s, _ := dsl.Parse(e.name, e.text)
+		s, _ := dsl.Parse(e.Name, e.Text)
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		entry := report.Entry{Name: e.name}
+		entry := report.Entry{Name: e.Name}
 		if s != nil {
 			entry.Means = s.Title
 		}

@@ -4,18 +4,22 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"dlock/audit"
 	"dlock/dsl"
 	"dlock/internal/report/family"
+	"dlock/internal/report/words"
 	"dlock/internal/source/display"
 	"dlock/internal/study"
 	"dlock/internal/study/override"
+	"dlock/internal/study/selection"
 )
 
 func (a *app) exploreCommand() *cobra.Command {
@@ -39,8 +43,6 @@ interrupt, --first, missing parts) and no claim has failed so far.`,
   dlock explore scenarios/explore/every-pause.dlk --shard 1/2 --out part-1.json
   dlock explore scenarios/explore/every-pause.dlk --shard 2/2 --out part-2.json
   dlock explore scenarios/explore/every-pause.dlk --merge part-*.json`,
-		Args:              files,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return a.explore(cmd, args, f)
 		},
@@ -48,7 +50,7 @@ interrupt, --first, missing parts) and no claim has failed so far.`,
 	f.over.register(cmd)
 	flags := cmd.Flags()
 	flags.StringVar(&f.law, "law", "", "show the smallest member that breaks these laws, as in stale-write,lost-update: `LAW,…`")
-	flags.StringVar(&f.run, "run", "", "only the explore block called `NAME`")
+	addRun(cmd, &f.run, "only the explore block called `NAME`")
 	flags.StringVar(&f.emit, "emit", "", "write the smallest member, as a schedule that runs, to `FILE`")
 	flags.StringVar(&f.export, "export", "", "print the family in the language of another tool and do not search; `promela` is for Spin")
 	flags.IntVar(&f.jobs, "jobs", 0, "how many slices are searched at once; 0 means one for each core")
@@ -63,7 +65,6 @@ interrupt, --first, missing parts) and no claim has failed so far.`,
 	flags.StringVar(&f.checkpoint, "checkpoint", "", "save to `FILE` from time to time, and at an interrupt, how far the search is")
 	flags.BoolVar(&f.autoResume, "auto-resume", false, "continue from the file of --checkpoint if it exists")
 	addForce(cmd, &f.force)
-	completeRuns(cmd)
 	complete(cmd, "law", lawWords()...)
 	complete(cmd, "export", "promela")
 	a.addFull(cmd)
@@ -77,8 +78,7 @@ type exploration struct {
 	split   []string
 	laws    []audit.Law
 	opts    study.Options
-	files   []*study.File
-	several bool           // several scripts are explored
+	printer *printer
 	wit     *study.Witness // the first that is shown
 	other   error          // what a block of the name that --run gives is, if it cannot be explored
 }
@@ -116,9 +116,8 @@ func (a *app) explore(cmd *cobra.Command, args []string, f exploreFlags) error {
 		return err
 	}
 	var known []string
-	var sum tally
-	x.several = len(found) > 1
-	named := f.run == ""
+	p := a.explorePrinter(f.format, x.laws)
+	x.printer, p.opts.Files = p, len(found) > 1
 	for i, in := range found {
 		if cmd.Context().Err() != nil && i > 0 {
 			a.partial(i, len(found), "files")
@@ -126,50 +125,37 @@ func (a *app) explore(cmd *cobra.Command, args []string, f exploreFlags) error {
 		}
 		s := a.script(in.name)
 		if s == nil {
-			sum.errors++
-			x.refuse(a.refused())
+			p.refuse(a.refused())
 			continue
 		}
-		wrong, shown := a.told.errors, len(x.files)
+		wrong := a.told.errors
 		names, err := a.exploreFile(cmd.Context(), s, x)
 		switch {
 		case errors.Is(err, errNothingOpen) && in.root != "":
-			sum.closed++ // a folder may hold other schedules too
+			p.sum.closed++ // a folder may hold other schedules too
 			continue
 		case err != nil:
 			return err
 		case a.told.errors > wrong:
-			sum.errors++
-			x.refuse(a.refused())
-		case len(x.files) > shown:
-			sum.files++
-			if x.files[shown].Failed() {
-				sum.failed++
-			}
+			p.refuse(a.refused())
 		}
 		known = append(known, names...)
-		named = named || slices.Contains(names, f.run)
 	}
-	if !named && a.worst == ok {
+	if f.run != "" && !slices.Contains(known, f.run) && a.worst == ok {
 		if x.other != nil {
 			return x.other
 		}
-		return noRun(f.run, known)
+		return selection.Unknown(f.run, known)
 	}
-	if sum.closed == len(found) {
+	if p.sum.closed == len(found) {
 		return fmt.Errorf("no file below %s has an explore block or leaves anything open", display.Path(strings.Join(args, " ")))
 	}
-	if x.several && f.format != "json" {
-		a.printf("\n%s\n", sum)
-	}
+	p.summary()
 	var unwritten error
 	if f.emit != "" && a.worst != unusable && f.shard == "" {
 		unwritten = a.emit(cmd.Context(), x)
 	}
-	if f.format == "json" && len(x.files) > 0 {
-		return errors.Join(family.ExploreJSON(a.buffered, x.files, x.laws), unwritten)
-	}
-	return unwritten
+	return errors.Join(p.close(), unwritten)
 }
 
 // read reads the parts that are known already.
@@ -201,22 +187,15 @@ var errNothingOpen = errors.New("has no explore block and leaves nothing open; t
 
 // exploreFile explores the blocks of a file and gives their names.
 func (a *app) exploreFile(ctx context.Context, s *source, x *exploration) ([]string, error) {
-	if b := blockNamed(s.script, x.run); x.run != "" && b != nil && b.Kind != dsl.ExploreBlock {
-		x.other = otherKind(s.script, b)
+	if b := selection.Block(s.script, x.run); x.run != "" && b != nil && b.Kind != dsl.ExploreBlock {
+		x.other = selection.WrongKind(s.script, b)
 		return nil, nil
 	}
-	if err := override.Check(s.script, s.text, x.over.list, familyNames(s.script, x.run)); err != nil {
+	st, err := a.openFamilies(s, x)
+	if st == nil {
 		return nil, err
 	}
-	st, ds := study.Open(s.script, x.over.list, x.split...)
-	if !a.diagnose(s, ds) {
-		return nil, nil
-	}
-	st.WithSource(s.text)
 	names := st.Families()
-	if len(names) == 0 {
-		return nil, fmt.Errorf("%s %w", display.Path(s.name), errNothingOpen)
-	}
 	chosen := names
 	if x.run != "" {
 		chosen = slices.DeleteFunc(slices.Clone(names), func(n string) bool { return n != x.run })
@@ -227,21 +206,24 @@ func (a *app) exploreFile(ctx context.Context, s *source, x *exploration) ([]str
 	if len(chosen) == 0 {
 		return names, nil
 	}
-	if err := knownHoles(st, chosen, x.split); err != nil {
+	if err := selection.CheckHoles(st, chosen, x.split); err != nil {
 		return nil, fmt.Errorf("%s: %w", display.Path(s.name), err)
 	}
 	file := &study.File{Script: s.script}
-	a.attention.hold()                                               // to the end: what a stopped search found is printed and written
-	saver := &saver{app: a, path: x.checkpoint, known: x.opts.Parts} // the first slice is written down at once: that shows early whether it can be
+	a.attention.hold() // to the end: what a stopped search found is printed and written
+	began := time.Now()
+	saver := &study.Checkpointer{
+		Resumed: x.opts.Parts,
+		Write:   func(parts []study.Part) error { return a.writeParts(x.checkpoint, parts) },
+		Millis:  func() int64 { return time.Since(began).Milliseconds() },
+	}
 	for _, n := range chosen {
 		opts := x.opts
-		if n != "" {
-			opts.Runs = []string{n}
-		}
+		opts.Runs = selection.Only(n)
 		opts.Notice = a.notice
 		opts.Progressing = &study.Progress{}
 		if x.checkpoint != "" {
-			opts.Checkpoint = saver.now
+			opts.Checkpoint = saver.Offer
 		}
 		stop := a.watch(opts.Progressing)
 		done, err := st.Do(ctx, opts)
@@ -251,16 +233,16 @@ func (a *app) exploreFile(ctx context.Context, s *source, x *exploration) ([]str
 		}
 		for _, it := range done.Items {
 			file.Items = append(file.Items, it)
-			saver.done = append(saver.done, *it.Explore.Part)
+			saver.Done = append(saver.Done, *it.Explore.Part)
 		}
 	}
 	if x.checkpoint != "" {
-		if err := errors.Join(saver.err, saver.write(nil)); err != nil {
+		if err := saver.Save(); err != nil {
 			return nil, err
 		}
 	}
 	if x.shard != "" {
-		return names, a.shardDone(ctx, s, file, x, saver.done)
+		return names, a.shardDone(ctx, s, file, x, saver.Done)
 	}
 	a.judge(s.name, file, false)
 	for _, it := range file.Items {
@@ -268,29 +250,36 @@ func (a *app) exploreFile(ctx context.Context, s *source, x *exploration) ([]str
 			x.wit = family.GravestWitness(it.Explore, x.laws)
 		}
 	}
-	return names, x.print(a, file)
+	x.printer.add(file)
+	return names, nil
 }
 
-// refuse keeps a script with errors for JSON.
-func (x *exploration) refuse(f *study.File) {
-	if x.format == "json" && f != nil {
-		x.files = append(x.files, f)
+// openFamilies compiles a script for exploring. The study is nil if the script has errors, which were shown.
+func (a *app) openFamilies(s *source, x *exploration) (*study.Study, error) {
+	blocks := selection.Only(x.run)
+	if blocks == nil {
+		blocks = selection.Names(s.script, dsl.ExploreBlock)
 	}
+	if err := override.Check(s.script, s.text, x.over.list, blocks); err != nil {
+		return nil, err
+	}
+	st, ds := study.Open(s.script, x.over.list, x.split...)
+	if !a.diagnose(s, ds) {
+		return nil, nil //nolint:nilnil // the diagnostics have been shown
+	}
+	if len(st.Families()) == 0 {
+		return nil, fmt.Errorf("%s %w", display.Path(s.name), errNothingOpen)
+	}
+	return st.WithSource(s.text), nil
 }
 
-// print prints a file, or keeps it where the format is one document.
-func (x *exploration) print(a *app, file *study.File) error {
-	x.files = append(x.files, file)
-	if x.format == "json" {
-		return nil
+// explorePrinter prints families, with witnesses of the given laws.
+func (a *app) explorePrinter(format string, laws []audit.Law) *printer {
+	p, write := a.printer(format, false), family.Explore
+	if format == "markdown" {
+		write = family.ExploreMarkdown
 	}
-	if len(x.files) > 1 {
-		a.printf("\n")
-	}
-	opts := a.options(false)
-	opts.Files = x.several
-	if x.format == "markdown" {
-		return family.ExploreMarkdown(a.buffered, file, x.laws, opts)
-	}
-	return family.Explore(a.buffered, file, x.laws, opts)
+	p.page = func(w io.Writer, f *study.File, o words.Options) error { return write(w, f, laws, o) }
+	p.json = func(w io.Writer, files []*study.File) error { return family.ExploreJSON(w, files, laws) }
+	return p
 }

@@ -3,22 +3,16 @@ package cli
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"math/big"
-	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"dlock/internal/disk"
 	"dlock/internal/report/words"
 	"dlock/internal/source/display"
 	"dlock/internal/study"
 )
-
-// checkpointEvery is how often a search writes down how far it has come: losing so much to a crash hurts nobody.
-const checkpointEvery = 10 * time.Second
 
 // shardDone writes what a shard found out.
 func (a *app) shardDone(ctx context.Context, s *source, file *study.File, x *exploration, parts []study.Part) error {
@@ -74,40 +68,6 @@ func (a *app) emit(ctx context.Context, x *exploration) error {
 			words.UnitOf(x.wit.Run.Record.Program).Either("ticks", "milliseconds"), x.wit.Law)
 	}
 	return a.output(x.emit, []byte(x.wit.Source))
-}
-
-// saver writes checkpoints.
-type saver struct {
-	app  *app
-	path string
-	done []study.Part // of the blocks before this one
-	// known is what the search goes on from; of blocks that it has not come to, or leaves out, it stays.
-	known []study.Part
-	next  time.Time
-	err   error
-}
-
-// now is called after every slice, and more often. Writing takes at most a twentieth of the time.
-func (s *saver) now(part func() *study.Part) {
-	began := time.Now()
-	if began.Before(s.next) {
-		return
-	}
-	s.err = errors.Join(s.err, s.write(part()))
-	s.next = time.Now().Add(max(checkpointEvery, 20*time.Since(began)))
-}
-
-func (s *saver) write(last *study.Part) error {
-	parts := slices.Clone(s.done)
-	if last != nil {
-		parts = append(parts, *last)
-	}
-	for _, k := range s.known {
-		if !slices.ContainsFunc(parts, func(p study.Part) bool { return p.Block == k.Block }) {
-			parts = append(parts, k)
-		}
-	}
-	return s.app.writeParts(s.path, parts)
 }
 
 func (a *app) writeParts(path string, parts []study.Part) error {

@@ -57,10 +57,6 @@ func (x *exploration) usage(cmd *cobra.Command, args []string) (scripts []string
 	case x.export != "" && (x.law != "" || x.emit != "" || x.shard != "" || x.merge != nil || x.resume != "" || x.checkpoint != "" || x.exploreFlags.split != "" ||
 		x.first || x.brute || x.limit != 0 || x.jobs != 0 || cmd.Flags().Changed("format")):
 		return nil, errors.New("--export writes the family and does not search; it takes only --run and the flags that set values")
-	case x.jobs < 0:
-		return nil, errors.New("--jobs must be 0 or more")
-	case x.limit < 0:
-		return nil, errors.New("--limit must be 0 or more")
 	case (x.shard == "") != (x.out == ""):
 		return nil, errors.New("--shard I/N and --out FILE belong together")
 	case x.autoResume && (x.checkpoint == "" || x.resume != ""):
@@ -126,22 +122,4 @@ func shardOf(text string) (shard, shards int, err error) {
 		return 0, 0, fmt.Errorf("--shard is I/N, the I-th of N parts counted from 1, as in 2/8, not %q", text)
 	}
 	return shard - 1, shards, nil
-}
-
-// knownHoles tells whether each name is that of a hole of some of the blocks.
-func knownHoles(st *study.Study, blocks, split []string) error {
-	var known []string
-	for _, b := range blocks {
-		for _, n := range st.HoleNames(b) {
-			if !slices.Contains(known, n) {
-				known = append(known, n)
-			}
-		}
-	}
-	for _, n := range split {
-		if !slices.ContainsFunc(blocks, func(b string) bool { return st.HasHole(b, n) }) {
-			return fmt.Errorf("no hole is called %q; the holes are %s", n, strings.Join(known, ", "))
-		}
-	}
-	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"math/big"
 	"time"
 
+	"dlock/internal/report/words"
 	"dlock/internal/study"
 )
 
@@ -31,15 +32,11 @@ func (a *app) watch(p *study.Progress) (stop func()) {
 func searchProgress(p *study.Progress, elapsed time.Duration) string {
 	done, total, members := p.Done()
 	first, before := p.Resumed()
-	word := "slices"
-	if total == 1 {
-		word = "slice"
-	}
 	count := study.Grouped(big.NewInt(members)) + " members"
 	if members >= study.ManyMembers {
 		count = "over 10^15 members"
 	}
-	s := fmt.Sprintf("%d of %d %s, %s", done, total, word, count)
+	s := fmt.Sprintf("%d of %d %s, %s", done, total, words.Plural(int(total), "slice", "slices"), count)
 	if n := p.States(); done == 0 && n > 0 {
 		s += fmt.Sprintf(" by %s states", study.Grouped(big.NewInt(n)))
 	}

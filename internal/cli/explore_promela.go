@@ -7,9 +7,8 @@ import (
 
 	"dlock/dsl"
 	"dlock/internal/source/display"
-	"dlock/internal/study"
-	"dlock/internal/study/override"
 	"dlock/internal/study/promela"
+	"dlock/internal/study/selection"
 )
 
 // exportPromela writes the family of one explore block to standard output, as a model for Spin.
@@ -21,19 +20,15 @@ func (a *app) exportPromela(found []input, x *exploration) error {
 	if s == nil {
 		return nil
 	}
-	if err := override.Check(s.script, s.text, x.over.list, familyNames(s.script, x.run)); err != nil {
+	name := x.run
+	if b := selection.Block(s.script, name); name != "" && b != nil && b.Kind != dsl.ExploreBlock {
+		return selection.WrongKind(s.script, b)
+	}
+	st, err := a.openFamilies(s, x)
+	if st == nil {
 		return err
 	}
-	st, ds := study.Open(s.script, x.over.list)
-	if !a.diagnose(s, ds) {
-		return nil
-	}
-	name := x.run
 	switch names := st.Families(); {
-	case name != "" && blockNamed(s.script, name) != nil && blockNamed(s.script, name).Kind != dsl.ExploreBlock:
-		return otherKind(s.script, blockNamed(s.script, name))
-	case len(names) == 0:
-		return fmt.Errorf("%s %w", display.Path(s.name), errNothingOpen)
 	case name == "" && len(names) > 1:
 		return fmt.Errorf("%s has several explore blocks: name the one that --export writes with --run", display.Path(s.name))
 	case name == "":
@@ -41,14 +36,14 @@ func (a *app) exportPromela(found []input, x *exploration) error {
 	}
 	ps := st.Programs(name)
 	if ps == nil {
-		return noRun(name, st.Families())
+		return selection.Unknown(name, st.Families())
 	}
 	title := s.name
 	if name != "" {
 		title += ": " + name
 	}
 	var b strings.Builder
-	err := promela.Write(&b, promela.Family{Title: title, Holes: ps.Late, Slices: ps.N, Slice: ps.At, Label: ps.Label})
+	err = promela.Write(&b, promela.Family{Title: title, Holes: ps.Late, Slices: ps.N, Slice: ps.At, Label: ps.Label})
 	var un *promela.UnsupportedError
 	switch {
 	case errors.As(err, &un) && un.Line > 0:

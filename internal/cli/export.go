@@ -24,8 +24,6 @@ func (a *app) exportCommand() *cobra.Command {
 a terminal with a marker for each tick: a player that stops at markers goes through the run step by step.`,
 		Example: `  dlock export scenarios/pause.dlk --run unfenced --to mermaid
   dlock export scenarios/pause.dlk --run unfenced --to asciicast > pause.cast`,
-		Args:              oneFile,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if to == "" {
 				return errors.New("dlock export needs --to " + words.List(formats, "or"))
@@ -46,10 +44,8 @@ a terminal with a marker for each tick: a player that stops at markers goes thro
 		},
 	}
 	over.register(cmd)
-	cmd.Flags().StringVar(&name, "run", "", "the run of this name, or with --set one cell of the sweep")
-	cmd.Flags().Var(&choice{value: &to, words: formats}, "to", "the format")
-	complete(cmd, "to", formats...)
-	completeRuns(cmd)
+	addRun(cmd, &name, "the run of this name, or with --set one cell of the sweep")
+	addChoice(cmd, &to, "to", "", "the format", formats...)
 	return cmd
 }
 

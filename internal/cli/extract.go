@@ -3,7 +3,6 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"strings"
 
@@ -72,23 +71,14 @@ func (a *app) holder(arg string) (text, name string, err error) {
 
 // readHolder gives the text of a file that may hold a schedule, and what messages call it.
 func (a *app) readHolder(arg string) (text, name string, err error) {
-	r, name := a.in, "standard input"
-	if arg != stdinName {
-		f, err := os.Open(arg)
-		if err != nil {
-			return "", "", err
-		}
-		defer f.Close() //nolint:errcheck // nothing was written
-		r, name = f, display.Path(arg)
+	if name = display.Path(arg); arg == stdinName {
+		name = "standard input"
 	}
-	all, err := io.ReadAll(io.LimitReader(r, maxHolder+1))
-	switch {
-	case err != nil:
-		return "", "", fmt.Errorf("cannot read %s: %w", name, display.Cause(err))
-	case len(all) > maxHolder:
+	all, err := a.readAtMost(arg, maxHolder+1)
+	if len(all) > maxHolder {
 		return "", "", fmt.Errorf("%s has more than %d MiB, and is no page of dlock", name, maxHolder>>20)
 	}
-	return string(all), name, nil
+	return string(all), name, err
 }
 
 // giveText hands a schedule over byte for byte. On a terminal it shows what it cannot print: a stranger's text could otherwise

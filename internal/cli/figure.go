@@ -2,7 +2,6 @@ package cli
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -31,12 +30,7 @@ The text of the schedule is in the file too, unseen: "dlock extract" gives it ba
 With --at the picture ends after that tick: a row of such pictures tells the story step by step.`,
 		Example: `  dlock figure scenarios/pause.dlk -o pause.svg
   dlock figure scenarios/pause.dlk --run unfenced --at 12 -o step.svg`,
-		Args:              oneFile,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if cmd.Flags().Changed("at") && at < 0 {
-				return errors.New("--at needs a tick, which is 0 or more")
-			}
 			if ext := filepath.Ext(out); ext != "" && !strings.EqualFold(ext, ".svg") {
 				return fmt.Errorf("-o %s: the picture is an SVG file; name it %s.svg", display.Path(out), display.Path(strings.TrimSuffix(out, ext)))
 			}
@@ -58,11 +52,10 @@ With --at the picture ends after that tick: a row of such pictures tells the sto
 		},
 	}
 	over.register(cmd)
-	cmd.Flags().StringVar(&name, "run", "", "only the run of this name, or with --set one cell of the sweep")
+	addRun(cmd, &name, "only the run of this name, or with --set one cell of the sweep")
 	cmd.Flags().Var(atFlag, "at", "draw what has happened by this tick")
 	cmd.Flags().StringVarP(&out, "output", "o", "", "write the picture to this file, not to standard output")
 	addForce(cmd, &force)
-	completeRuns(cmd)
 	return cmd
 }
 

@@ -47,11 +47,29 @@ func (a *alias) Set(s string) error {
 // Type stands for the flag's value in the help.
 func (*alias) Type() string { return "" }
 
+// rejectNegative checks the numeric flags that several commands share.
+func rejectNegative(cmd *cobra.Command, _ []string) error {
+	for _, rule := range [][2]string{{"jobs", "must be"}, {"limit", "must be"}, {"at", "needs a tick, which is"}} {
+		if f := cmd.Flags().Lookup(rule[0]); f != nil {
+			if n, _ := strconv.ParseInt(f.Value.String(), 0, 64); n < 0 { // a duration has no sign
+				return fmt.Errorf("--%s %s 0 or more", f.Name, rule[1])
+			}
+		}
+	}
+	return nil
+}
+
+// addChoice registers a flag that takes, and completes to, one of a few words.
+func addChoice(cmd *cobra.Command, value *string, name, initial, usage string, words ...string) *choice {
+	*value = initial
+	c := &choice{value: value, words: words}
+	cmd.Flags().Var(c, name, usage)
+	complete(cmd, name, words...)
+	return c
+}
+
 func addFormat(cmd *cobra.Command, value *string, words ...string) {
-	*value = words[0]
-	format := &choice{value: value, words: words}
-	cmd.Flags().Var(format, "format", "how to print it")
-	complete(cmd, "format", words...)
+	format := addChoice(cmd, value, "format", words[0], "how to print it", words...)
 	for _, w := range words[1:] {
 		addAlias(cmd.Flags(), w, format, w)
 	}
@@ -119,11 +137,7 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 		return "did you mean --" + n + "?"
 	}
 	if others := commandsWith(a.allCommands(), name); len(others) > 0 {
-		verb := "have"
-		if len(others) == 1 {
-			verb = "has"
-		}
-		return strings.Join(others, ", ") + " " + verb + " it"
+		return strings.Join(others, ", ") + words.Plural(len(others), " has it", " have it")
 	}
 	return fmt.Sprintf("`%s --help` lists the flags", cmd.CommandPath())
 }
@@ -152,12 +166,7 @@ type choice struct {
 }
 
 // String gives the word.
-func (c *choice) String() string {
-	if c.value == nil {
-		return ""
-	}
-	return *c.value
-}
+func (c *choice) String() string { return *c.value }
 
 // Set takes one of the words.
 func (c *choice) Set(s string) error {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"strings"
 
 	"github.com/rogpeppe/go-internal/diff"
 	"github.com/spf13/cobra"
@@ -14,6 +13,7 @@ import (
 	"dlock/internal/disk"
 	"dlock/internal/source/charset"
 	"dlock/internal/source/display"
+	"dlock/internal/source/layout"
 	"dlock/internal/source/lineend"
 )
 
@@ -26,7 +26,6 @@ func (a *app) fmtCommand() *cobra.Command {
 		Example: `  dlock fmt -w scenarios
   dlock fmt --check scenarios
   dlock fmt --diff scenarios/pause.dlk`,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if check && write {
 				return errors.New("--check changes nothing and -w writes; leave one of them out")
@@ -69,14 +68,14 @@ func (a *app) fmtCommand() *cobra.Command {
 				case same:
 				case diffs:
 					if decoded := charset.Decode(text); !bytes.Equal(decoded, text) {
-						a.printf("%s: %s\n", display.Path(in.name), recoded)
+						a.printf("%s: %s\n", display.Path(in.name), layout.Recoded)
 						text = decoded
 					}
 					a.printf("%s", display.Text(string(diff.Diff(s.name+".orig", text, s.name, out))))
 				case list || check:
 					a.printf("%s\n", display.Path(in.name))
 					if check { // standard output stays a plain list of files
-						line, reason := layoutDifference(string(text), string(out))
+						line, reason := layout.Difference(string(text), string(out))
 						a.eprintf("%s:%d: %s\n", display.Path(in.name), line, display.Text(reason))
 					}
 				}
@@ -95,33 +94,4 @@ func (a *app) fmtCommand() *cobra.Command {
 	cmd.Flags().BoolVarP(&diffs, "diff", "d", false, "print what would change")
 	cmd.Flags().BoolVar(&check, "check", false, "list the files whose layout is not standard; exit code 1 if there is one")
 	return cmd
-}
-
-const recoded = "the standard encoding is UTF-8 with LF or CRLF line ends"
-
-// layoutDifference returns the first line at which a text differs from its formatted form, and how.
-func layoutDifference(text, formatted string) (line int, reason string) {
-	if string(charset.Decode([]byte(text))) != text {
-		return 1, recoded
-	}
-	have := strings.SplitAfter(strings.TrimPrefix(text, lineend.BOM), "\n")
-	want := strings.SplitAfter(strings.TrimPrefix(formatted, lineend.BOM), "\n")
-	i := 0
-	for i < len(have)-1 && i < len(want)-1 && have[i] == want[i] {
-		i++
-	}
-	got, standard := strings.TrimRight(have[i], "\r\n"), strings.TrimRight(want[i], "\r\n")
-	switch {
-	case strings.TrimSpace(got) == "" && (standard != "" || want[i] == ""):
-		reason = "an extra blank line"
-	case have[i] == standard:
-		reason = "no line break at the end of the file"
-	case got == standard:
-		reason = "the file mixes LF and CRLF line ends"
-	case strings.TrimRight(got, " \t") == standard:
-		reason = "white space at the end of the line"
-	default:
-		reason = "the standard layout is `" + standard + "`"
-	}
-	return i + 1, reason
 }

@@ -32,8 +32,6 @@ same.
 Exit code 1 if a claim fails in any answer.`,
 		Example: `  dlock grade scenarios/lesson/key.dlk --against scenarios/lesson/key.dlk
   dlock grade scenarios/lesson/key.dlk --against scenarios/lesson/key.dlk --format csv > marks.csv`,
-		Args:              files,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if against == "" {
 				return errors.New("dlock grade needs a key, as in `--against key.dlk`")

@@ -115,18 +115,11 @@ func commandRows(root *cobra.Command, names []string) []helpRow {
 	for _, n := range names {
 		for _, c := range root.Commands() {
 			if c.Name() == n {
-				rows = append(rows, helpRow{n, lowerFirst(c.Short)})
+				rows = append(rows, helpRow{n, strings.ToLower(c.Short[:1]) + c.Short[1:]})
 			}
 		}
 	}
 	return rows
-}
-
-func lowerFirst(s string) string {
-	if s == "" {
-		return s
-	}
-	return strings.ToLower(s[:1]) + s[1:]
 }
 
 // valueName names the value of a flag whose own text does not.

@@ -12,6 +12,7 @@ import (
 	"dlock/internal/source/display"
 	"dlock/internal/study"
 	"dlock/internal/study/override"
+	"dlock/internal/study/selection"
 )
 
 // passed refuses a file of which there is nothing to run, since all that was asked for are families of many members.
@@ -74,7 +75,7 @@ func leftOpen(s *source, open *study.Passed) error {
 		}
 	}
 	only := ""
-	if len(blockNames(s.script, dsl.ExploreBlock)) > 1 {
+	if len(selection.Names(s.script, dsl.ExploreBlock)) > 1 {
 		only = " --run " + dsl.ShellWord(open.Name)
 	}
 	what, check := display.Path(s.name), "check every member with `dlock explore "+dsl.ShellFile(s.name)+only+"`"

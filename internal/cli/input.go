@@ -22,6 +22,7 @@ import (
 	"dlock/internal/report/words"
 	"dlock/internal/scripttest/golden"
 	"dlock/internal/share"
+	"dlock/internal/share/examples"
 	"dlock/internal/share/link"
 	"dlock/internal/source/display"
 	"dlock/internal/study"
@@ -49,24 +50,23 @@ func defaultDir() []string {
 // done says what the command does, as in "tested". It is "" if there is none.
 func passedOver(command, done string) string {
 	dir := defaultDir()[0]
-	entries, err := os.ReadDir(".")
-	if dir == "." || err != nil {
+	names := scriptsIn(".")
+	if dir == "." || len(names) == 0 {
 		return ""
 	}
-	var names []string
+	verb, they := words.Are(len(names)), words.Plural(len(names), "it was", "they were")
+	return fmt.Sprintf("%s %s not below %s, so %s not %s; `dlock %s .` takes the whole folder\n", words.List(few(names), "and"), verb, dir, they, done, command)
+}
+
+// scriptsIn lists the scripts directly in a folder, for hints.
+func scriptsIn(dir string) (names []string) {
+	entries, _ := os.ReadDir(dir) // an unreadable folder gives no hint
 	for _, e := range entries {
-		if name := e.Name(); filepath.Ext(name) == golden.ScriptExt && !golden.Hidden(name) && !isDir(name) {
+		if name := e.Name(); filepath.Ext(name) == golden.ScriptExt && !golden.Hidden(name) && !isDir(filepath.Join(dir, name)) {
 			names = append(names, name)
 		}
 	}
-	verb, they := "are", "they were"
-	switch len(names) {
-	case 0:
-		return ""
-	case 1:
-		verb, they = "is", "it was"
-	}
-	return fmt.Sprintf("%s %s not below %s, so %s not %s; `dlock %s .` takes the whole folder\n", words.List(few(names), "and"), verb, dir, they, done, command)
+	return names
 }
 
 // few makes the names of files ready to be shown; only the first ones of many are named.
@@ -138,9 +138,9 @@ func findFile(arg string) (string, fs.FileInfo, error) {
 	}
 	if near := similar(arg); near != "" {
 		err = fmt.Errorf("%s: %w; did you mean %s?", display.Path(arg), display.Cause(err), display.Path(near))
-	} else if e, none := exampleNamed(bare(filepath.Base(arg))); none == nil {
+	} else if e, none := examples.Find(bare(filepath.Base(arg))); none == nil {
 		file := bare(arg) + golden.ScriptExt
-		err = fmt.Errorf("%s: %w; `dlock examples %s -o %s` writes the example of this name", display.Path(arg), display.Cause(err), e.name, dsl.ShellFile(file))
+		err = fmt.Errorf("%s: %w; `dlock examples %s -o %s` writes the example of this name", display.Path(arg), display.Cause(err), e.Name, dsl.ShellFile(file))
 	} else if hint := newHint(); hint != "" {
 		err = fmt.Errorf("%s: %w%s", display.Path(arg), display.Cause(err), hint)
 	}
@@ -159,15 +159,9 @@ func similar(arg string) string {
 	dir, base := filepath.Split(arg)
 	stem := bare(base)
 	for _, in := range []string{dir, filepath.Join(dir, "scenarios")} {
-		entries, err := os.ReadDir(cmp.Or(in, "."))
-		if err != nil {
-			continue
-		}
 		var stems []string
-		for _, e := range entries {
-			if name := e.Name(); filepath.Ext(name) == golden.ScriptExt && !golden.Hidden(name) {
-				stems = append(stems, strings.TrimSuffix(name, golden.ScriptExt))
-			}
+		for _, name := range scriptsIn(cmp.Or(in, ".")) {
+			stems = append(stems, bare(name))
 		}
 		if slices.Contains(stems, stem) {
 			return filepath.Join(in, stem+golden.ScriptExt)
@@ -197,6 +191,15 @@ func (a *app) read(name string) ([]byte, error) {
 // readRaw returns a file's bytes: at most one byte more than a script may have, so that nothing larger is ever held and the
 // parser still sees that it is too large.
 func (a *app) readRaw(name string) ([]byte, error) {
+	text, err := a.readAtMost(name, dsl.MaxFileSize+1)
+	if err != nil {
+		return nil, err
+	}
+	return text, madeOf(name, text)
+}
+
+// readAtMost returns the first bytes of a file or of standard input.
+func (a *app) readAtMost(name string, limit int64) ([]byte, error) {
 	r := a.in
 	if name != stdinName {
 		f, err := os.Open(name)
@@ -206,11 +209,11 @@ func (a *app) readRaw(name string) ([]byte, error) {
 		defer f.Close() //nolint:errcheck // nothing was written
 		r = f
 	}
-	text, err := io.ReadAll(io.LimitReader(r, dsl.MaxFileSize+1))
+	text, err := io.ReadAll(io.LimitReader(r, limit))
 	if err != nil {
-		return nil, fmt.Errorf("cannot read %s: %w", display.Path(name), err)
+		return nil, fmt.Errorf("cannot read %s: %w", display.Path(name), display.Cause(err))
 	}
-	return text, madeOf(name, text)
+	return text, nil
 }
 
 // madeOf refuses what dlock made of a schedule and is none: a report, a figure or a link.
@@ -286,16 +289,12 @@ func (a *app) diagnose(s *source, ds dsl.Diagnostics) bool {
 	// What is about a value from a flag has no place in the file: it is told like any other fault of a flag.
 	ds = slices.DeleteFunc(ds, func(d dsl.Diagnostic) bool {
 		if d.Span.File == "" {
-			a.fail(errors.New(strings.Join(slices.DeleteFunc([]string{d.Summary, d.Hint}, func(s string) bool { return s == "" }), "; ")))
+			a.fail(errors.New(words.Join([]string{d.Summary, d.Hint}, "; ")))
 		}
 		return d.Span.File == ""
 	})
 	if len(ds) > 0 {
-		script := s.script
-		if script == nil {
-			script = &dsl.Script{File: s.name}
-		}
-		a.faults = append(a.faults, &study.File{Script: script, Diagnostics: ds})
+		a.faults = append(a.faults, &study.File{Script: cmp.Or(s.script, &dsl.Script{File: s.name}), Diagnostics: ds})
 	}
 	a.flush()
 	err := report.Diagnostics(a.err, ds, map[string][]byte{s.name: s.text}, a.terminal(a.errFile))

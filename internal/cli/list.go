@@ -14,7 +14,6 @@ func (a *app) listCommand() *cobra.Command {
 		Long:  "Without a file, it lists the folder scenarios, or this folder if there is no such folder.",
 		Example: `  dlock list
   dlock list scenarios/explore`,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				args = defaultDir()

@@ -12,6 +12,7 @@ import (
 	"dlock/internal/analysis/margin"
 	marginpage "dlock/internal/analysis/margin/report"
 	"dlock/internal/source/display"
+	"dlock/internal/study/selection"
 )
 
 func (a *app) marginCommand() *cobra.Command {
@@ -24,8 +25,6 @@ func (a *app) marginCommand() *cobra.Command {
 either way. Every shift of up to %d ticks is tried. In a file with larger times, longer shifts are sampled and each flip is narrowed to the tick. A let is one number, however often it is used. The exit code is 3 if a limit was reached first.`, margin.MaxShift),
 		Example: `  dlock margin scenarios/pause.dlk
   dlock margin scenarios/pause.dlk --run fenced --format json`,
-		Args:              oneFile,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			s, err := a.oneScript(args[0])
 			if err != nil || s == nil {
@@ -35,14 +34,13 @@ either way. Every shift of up to %d ticks is tried. In a file with larger times,
 		},
 	}
 	over.register(cmd)
-	cmd.Flags().StringVar(&run, "run", "", "only the run of this name, or with --set one cell of the sweep")
+	addRun(cmd, &run, "only the run of this name, or with --set one cell of the sweep")
 	addFormat(cmd, &format, "text", "json")
-	completeRuns(cmd)
 	return cmd
 }
 
 func (a *app) margin(ctx context.Context, s *source, over []compile.Override, run, format string) error {
-	if err := cmp.Or(onlyRun(s, over, run), refuseOpen(s, over, run)); err != nil {
+	if err := cmp.Or(selection.CheckSingle(s.script, s.text, over, run), refuseOpen(s, over, run)); err != nil {
 		return err
 	}
 	bar := a.progress(workUnits)

@@ -27,7 +27,6 @@ command takes the folder scenarios, or else this folder. --causes prints where t
 Each --on DIR, in place of these flags, adds a column for a real lock. A cell then says whether the claims of a file hold on it.`,
 		Example: `  dlock matrix scenarios --over fencing=off,on,strict
   dlock matrix scenarios --causes --with as-is --with fencing=on --with guard=version`,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				args = defaultDir()

@@ -36,9 +36,9 @@ func (a *app) matrixOn(ctx context.Context, args []string, on *realFlags, format
 		if slices.ContainsFunc(judges, func(o *judge.Judge) bool { return o != j && o.Name == j.Name }) {
 			c.Name = filepath.ToSlash(on.dirs[i])
 		}
-		err := a.replayTests(ctx, j, found, nil, false, func(v *verdict) bool {
+		err := a.replayTests(ctx, j, found, nil, false, func(v *scripttest.Result) bool {
 			if v.Outcome != scripttest.Fails {
-				a.end(v.status())
+				a.end(statusOf(v))
 			}
 			c.Cells = append(c.Cells, matrixCell(v))
 			bar.at(int64(i*len(found)+len(c.Cells)), int64(len(judges)*len(found)))
@@ -62,7 +62,7 @@ func (a *app) matrixOn(ctx context.Context, args []string, on *realFlags, format
 	return p.Print(a.buffered, a.options(false).Terminal)
 }
 
-func matrixCell(v *verdict) matrixpage.Cell {
+func matrixCell(v *scripttest.Result) matrixpage.Cell {
 	switch {
 	case v.Skipped:
 		return matrixpage.Cell{Result: matrixpage.Skipped, Why: strings.Join(v.Notes, "; ")}

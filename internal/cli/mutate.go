@@ -26,14 +26,9 @@ Exit code 1 if a score is below --at-least, and 3 if a limit or an interrupt lef
 		Example: `  dlock mutate scenarios/pause.dlk
   dlock mutate scenarios/pause.dlk --full
   dlock mutate scenarios/pause.dlk --at-least 90`,
-		Args:              files,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if atLeast < 0 || atLeast > 100 {
 				return errors.New("--at-least must be a percentage from 0 to 100")
-			}
-			if jobs < 0 {
-				return errors.New("--jobs must be 0 or more")
 			}
 			found, err := a.someInputs(args)
 			if err != nil {

@@ -13,6 +13,7 @@ import (
 
 	"dlock/internal/disk"
 	"dlock/internal/scripttest/golden"
+	"dlock/internal/share/examples"
 	"dlock/internal/source/display"
 )
 
@@ -75,11 +76,11 @@ func (a *app) newCommand() *cobra.Command {
 			}
 			text := []byte(starter)
 			if cmd.Flags().Changed("from") {
-				e, err := exampleNamed(from)
+				e, err := examples.Find(from)
 				if err != nil {
 					return fmt.Errorf("--from: %w", err)
 				}
-				text = e.text
+				text = e.Text
 			}
 			if err := scriptName(args[0]); err != nil {
 				return err
@@ -104,7 +105,7 @@ func (a *app) newCommand() *cobra.Command {
 	cmd.Flags().StringVar(&from, "from", "", "start from the example `NAME`; `dlock examples` lists them")
 	register(cmd, "from", completeExamples)
 	cmd.Flags().StringVar(&language, "adapter", "", "write an adapter in `LANGUAGE`: go, python or node")
-	register(cmd, "adapter", cobra.FixedCompletions(adapterLanguages, cobra.ShellCompDirectiveNoFileComp))
+	complete(cmd, "adapter", adapterLanguages...)
 	return cmd
 }
 

@@ -47,7 +47,6 @@ With a file, the page follows what you save in your own editor. The page never w
 					file.Read = func() ([]byte, error) { return a.read(name) }
 				}
 			}
-			var l net.Listener
 			var config net.ListenConfig
 			l, err := config.Listen(cmd.Context(), "tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
 			if err != nil && !cmd.Flags().Changed("port") { // another playground may be open

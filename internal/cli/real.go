@@ -15,6 +15,7 @@ import (
 	"dlock/internal/source/display"
 	"dlock/internal/study"
 	"dlock/internal/study/override"
+	"dlock/internal/study/selection"
 )
 
 // realFlags select real locks in place of the simulation.
@@ -40,9 +41,7 @@ func (f *realFlags) register(cmd *cobra.Command, simulated ...string) {
 	flags.DurationVar(&f.Replay.Tick, "tick", 0, "with --on: a tick lasts `DURATION`, as in 200ms")
 	flags.Lookup("tick").DefValue = "0"
 	flags.BoolVar(&f.Replay.Cold, "cold", false, "with --on: do not warm up the clients")
-	f.cut = "hold"
-	flags.Var(&choice{value: &f.cut, words: []string{"hold", "close"}}, "cut", "with --on: a cut holds bytes until heal, or closes connections")
-	complete(cmd, "cut", "hold", "close")
+	addChoice(cmd, &f.cut, "cut", "hold", "with --on: a cut holds bytes until heal, or closes connections", "hold", "close")
 	run := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := f.validate(cmd, simulated); err != nil {
@@ -128,26 +127,23 @@ func hasRun(file *study.File) bool {
 func (a *app) replayFiles(ctx context.Context, found []input, over []compile.Override, run string, on *realFlags, show func(*source, *study.File)) error {
 	var sources []*source
 	var inputs []input
-	var known, only []string
-	if run != "" {
-		only = []string{run}
-	}
+	var known []string
 	for _, in := range found {
 		s := a.script(in.name)
 		if s == nil {
 			continue
 		}
-		if known = append(known, runNames(s.script)...); run != "" && !slices.Contains(runNames(s.script), run) {
+		if known = append(known, selection.Names(s.script)...); run != "" && selection.Block(s.script, run) == nil {
 			continue
 		}
-		if err := override.Check(s.script, s.text, over, only); err != nil {
+		if err := override.Check(s.script, s.text, over, selection.Only(run)); err != nil {
 			return err
 		}
 		sources, inputs = append(sources, s), append(inputs, in)
 	}
 	if len(sources) == 0 {
 		if a.worst == ok {
-			return noRun(run, known)
+			return selection.Unknown(run, known)
 		}
 		return nil
 	}

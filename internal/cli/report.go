@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -18,6 +17,7 @@ import (
 	"dlock/internal/report/words"
 	"dlock/internal/source/display"
 	"dlock/internal/study"
+	"dlock/internal/study/selection"
 	"dlock/internal/web"
 )
 
@@ -40,8 +40,6 @@ searched for that, as by dlock explore.`,
 		Example: `  dlock report scenarios/pause.dlk -o pause.html
   dlock report scenarios -o all.html
   dlock report scenarios/pause.dlk --ask -o questions.html`,
-		Args:              files,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			found, err := a.someInputs(args)
 			if err != nil {
@@ -113,7 +111,7 @@ func (a *app) simulateFiles(ctx context.Context, found []input, over []compile.O
 		if s == nil {
 			continue
 		}
-		maps := a.full || onlyMaps(s.script)
+		maps := a.full || len(s.script.Blocks) > 0 && selection.Names(s.script, dsl.RunBlock) == nil // without a run, the page would be empty
 		file, err := a.studyWith(ctx, s, over, study.Options{RunsOnly: !maps, Samples: maps, Decide: true})
 		if err != nil {
 			return err
@@ -125,9 +123,4 @@ func (a *app) simulateFiles(ctx context.Context, found []input, over []compile.O
 		add(s, file)
 	}
 	return nil
-}
-
-// onlyMaps tells whether a file has no run of its own, so that a page without maps would show nothing.
-func onlyMaps(s *dsl.Script) bool {
-	return len(s.Blocks) > 0 && !slices.ContainsFunc(s.Blocks, func(b *dsl.Block) bool { return b.Kind == dsl.RunBlock })
 }

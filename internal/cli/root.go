@@ -44,7 +44,7 @@ func (a *app) root(args []string) (*cobra.Command, []string) {
 		all = all[i : i+1]
 	}
 	for _, c := range all {
-		root.AddCommand(c.make())
+		root.AddCommand(withScriptArgs(c.make()))
 	}
 	root.SetHelpCommand(helpCommand())
 	return root, args
@@ -77,6 +77,7 @@ A file "-" is standard input. A folder means every .dlk file below it.`,
 			a.end(unusable) // a script whose command is an empty variable must not pass
 			return nil
 		},
+		PersistentPreRunE:  rejectNegative,
 		PersistentPostRunE: a.tellRefused,
 	}
 	root.SetIn(a.in)

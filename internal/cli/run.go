@@ -3,9 +3,7 @@ package cli
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -14,6 +12,7 @@ import (
 	"dlock/internal/source/display"
 	"dlock/internal/study"
 	"dlock/internal/study/override"
+	"dlock/internal/study/selection"
 )
 
 func (a *app) runCommand() *cobra.Command {
@@ -35,8 +34,6 @@ breaks a law, unless --strict.`,
   dlock run scenarios/pause.dlk --run fenced
   dlock run scenarios/pause.dlk --set stall=3 --fencing strict
   dlock run - < scenarios/pause.dlk`,
-		Args:              files,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case quiet && a.full:
@@ -61,42 +58,31 @@ breaks a law, unless --strict.`,
 		},
 	}
 	over.register(cmd)
-	cmd.Flags().StringVar(&run, "run", "", "only the run or sweep called `NAME`")
+	addRun(cmd, &run, "only the run or sweep called `NAME`")
 	a.addFull(cmd)
 	addFormat(cmd, &format, "text", "json", "markdown")
 	cmd.Flags().BoolVarP(&quiet, "quiet", "q", false, "only the result, and the claims that fail")
 	cmd.Flags().BoolVar(&strict, "strict", false, "exit code 1 also if a run breaks a law of safety")
 	cmd.Flags().BoolVar(&withSource, "source", false, "print the schedule below the transcript, so that dlock verify can check it")
-	completeRuns(cmd)
 	on.register(cmd, "source")
 	a.addWatch(cmd)
 	return cmd
 }
 
 func (a *app) run(ctx context.Context, found []input, over []compile.Override, run string, p *printer, strict bool) error {
-	named := false // some file has a run of that name
 	var known []string
-	var sum tally
 	p.opts.Files = len(found) > 1
 	for _, in := range found {
 		s := a.script(in.name)
 		if s == nil {
-			sum.errors++
 			p.refuse(a.refused())
 			continue
 		}
-		var only []string
-		if run != "" {
-			names := runNames(s.script)
-			known = append(known, names...)
-			if !slices.Contains(names, run) {
-				continue
-			}
-			only = []string{run}
+		if known = append(known, selection.Names(s.script)...); run != "" && selection.Block(s.script, run) == nil {
+			continue
 		}
-		named = true
 		a.flush() // an interrupt must not lose the files before this one
-		file, err := a.study(ctx, s, over, only)
+		file, err := a.study(ctx, s, over, selection.Only(run))
 		if err != nil {
 			if ctx.Err() != nil && file != nil && len(file.Items) > 0 {
 				p.add(file)
@@ -104,18 +90,14 @@ func (a *app) run(ctx context.Context, found []input, over []compile.Override, r
 			return errors.Join(p.close(), err) // the files before this one are finished
 		}
 		if file == nil {
-			sum.errors++
 			p.refuse(a.refused())
 			continue
 		}
 		a.takeFaults() // mere warnings
-		sum.files++
 		if err := a.passed(s, file); err != nil {
+			p.sum.files++
 			a.fail(err)
 			continue
-		}
-		if file.Failed() {
-			sum.failed++
 		}
 		a.judge(s.name, file, strict)
 		p.add(file)
@@ -123,39 +105,11 @@ func (a *app) run(ctx context.Context, found []input, over []compile.Override, r
 			a.printf("%s", enclosed(s, over, run, p.opts))
 		}
 	}
-	if run != "" && !named && a.worst == ok {
-		return noRun(run, known)
+	if run != "" && !slices.Contains(known, run) && a.worst == ok {
+		return selection.Unknown(run, known)
 	}
-	if p.opts.Files && p.format != "json" {
-		a.printf("\n%s\n", sum)
-	}
+	p.summary()
 	return p.close()
-}
-
-// tally counts the files of one command.
-type tally struct {
-	files, failed, errors int
-	closed                int // those of a folder that leave nothing open, for explore
-}
-
-// String says how they came out, as the last line after several files.
-func (t tally) String() string {
-	s := count(t.files+t.errors, "file")
-	var parts []string
-	if t.failed > 0 {
-		parts = append(parts, fmt.Sprintf("%d with claims that fail", t.failed))
-	}
-	if t.errors > 0 {
-		parts = append(parts, fmt.Sprintf("%d with errors", t.errors))
-	}
-	if len(parts) == 0 {
-		parts = append(parts, "no claim fails")
-	}
-	s += ": " + strings.Join(parts, ", ")
-	if t.closed > 0 {
-		s += fmt.Sprintf("; %s with nothing open", count(t.closed, "other file"))
-	}
-	return s
 }
 
 // study runs what a script says; nil if it has errors. Running it is what finds the errors of single cells.
@@ -204,7 +158,7 @@ func (a *app) unfinished(label string, it study.Item) {
 // singleRuns runs a script for a command about single runs: all of them, or the one of a name. There is no file if it has errors, which
 // were shown.
 func (a *app) singleRuns(ctx context.Context, s *source, name string, over []compile.Override) (*study.File, error) {
-	only, err := theRun(s, name, over)
+	only, err := selection.Single(s.script, name, over)
 	if err != nil {
 		return nil, err
 	}

@@ -26,12 +26,7 @@ dlock knows no address of its own. Without --site it prints the part from the # 
 or hand it to "dlock open".`,
 		Example: `  dlock share scenarios/pause.dlk
   dlock share scenarios/pause.dlk --at 16 --site https://example.org/play/`,
-		Args:              oneFile,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if cmd.Flags().Changed("at") && at < 0 {
-				return errors.New("--at needs a tick, which is 0 or more")
-			}
 			if cmd.Flags().Changed("site") {
 				if err := checkSite(site); err != nil {
 					return fmt.Errorf("--site: %w", err)

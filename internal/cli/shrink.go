@@ -14,6 +14,7 @@ import (
 	"dlock/internal/analysis/shrink"
 	"dlock/internal/report/words"
 	"dlock/internal/source/display"
+	"dlock/internal/study/selection"
 )
 
 func (a *app) shrinkCommand() *cobra.Command {
@@ -32,8 +33,6 @@ were not enough: then the result breaks the laws, but a smaller one may exist.`,
 		Example: `  dlock shrink scenarios/pause.dlk --keep stale-write
   dlock shrink scenarios/pause.dlk --keep stale-write,double-belief -o small.dlk
   dlock shrink scenarios/pause.dlk --keep stale-write --bare`,
-		Args:              oneFile,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if strings.TrimSpace(keep) == "" {
 				return errors.New("--keep needs the law that must stay broken, as in --keep stale-write")
@@ -55,16 +54,15 @@ were not enough: then the result breaks the laws, but a smaller one may exist.`,
 	over.register(cmd)
 	cmd.Flags().StringVar(&keep, "keep", "", "the law that must stay broken, or several, separated by commas")
 	cmd.Flags().BoolVar(&bare, "bare", false, "allow a write without an acquire before it, and a ttl of 0")
-	cmd.Flags().StringVar(&run, "run", "", "shrink the run of this name, or with --set one cell of the sweep")
+	addRun(cmd, &run, "shrink the run of this name, or with --set one cell of the sweep")
 	cmd.Flags().StringVarP(&out, "output", "o", "", "write the result to this file, not to standard output")
 	addForce(cmd, &force)
 	complete(cmd, "keep", dsl.LawWords()...)
-	completeRuns(cmd)
 	return cmd
 }
 
 func (a *app) shrink(ctx context.Context, s *source, o shrink.Options, out string) error {
-	if err := cmp.Or(onlyRun(s, o.Over, o.Run), refuseOpen(s, o.Over, o.Run)); err != nil {
+	if err := cmp.Or(selection.CheckSingle(s.script, s.text, o.Over, o.Run), refuseOpen(s, o.Over, o.Run)); err != nil {
 		return err
 	}
 	bar := a.progress("candidates at most")

@@ -20,23 +20,17 @@ const (
 // colours decides whether a stream is coloured. The order is that of the conventions: what was asked for on this command
 // line, then what the user wants nowhere, then what they want everywhere, then what the stream is.
 func colours(flag string, env func(string) (string, bool), terminal bool) bool {
-	set := func(name string) (string, bool) {
-		v, ok := env(name)
-		return v, ok && v != ""
-	}
 	switch flag {
 	case "always":
 		return true
 	case "never":
 		return false
 	}
-	if _, ok := set("NO_COLOR"); ok {
+	if v, set := env("NO_COLOR"); set && v != "" {
 		return false
 	}
-	for _, name := range []string{"CLICOLOR_FORCE", "FORCE_COLOR"} {
-		if v, ok := set(name); ok && v != "0" && v != "false" {
-			return true
-		}
+	if enabled(env, "CLICOLOR_FORCE") || enabled(env, "FORCE_COLOR") {
+		return true
 	}
 	if v, _ := env("CLICOLOR"); v == "0" {
 		return false
@@ -82,8 +76,8 @@ func (a *app) terminal(f *os.File) page.Terminal {
 	return page.Terminal{Width: a.width(f), Palette: page.NewPalette(colours(a.colour, a.env, isTerminal(f)))}
 }
 
-// inCI tells whether the process runs in a continuous integration job.
-func (a *app) inCI() bool {
-	v, ok := a.env("CI")
-	return ok && v != "" && v != "0" && v != "false"
+// enabled reads an environment variable that is a switch.
+func enabled(env func(string) (string, bool), name string) bool {
+	v, set := env(name)
+	return set && v != "" && v != "0" && v != "false"
 }

@@ -7,11 +7,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/internal/report/family"
 	"dlock/internal/study"
-	"dlock/internal/study/override"
+	"dlock/internal/study/selection"
 )
 
 // maxListed is how many cells are listed one by one: about what a spreadsheet takes, and a few hundred MiB of memory.
@@ -58,12 +57,7 @@ For a claim that fails it prints the command that runs the first such cell. why,
 		Example: `  dlock sweep scenarios/pause.dlk
   dlock sweep scenarios/pause.dlk --run unfenced --over lease=1..25 --over stall=2..29:3
   dlock sweep scenarios/pause.dlk --run unfenced --over fencing=off,on --csv`,
-		Args:              oneFile,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if jobs < 0 {
-				return errors.New("--jobs must be 0 or more")
-			}
 			a.warnOfCommas(over)
 			var axes []compile.AxisSpec
 			for _, text := range over {
@@ -103,11 +97,10 @@ For a claim that fails it prints the command that runs the first such cell. why,
 		},
 	}
 	cmd.Flags().StringArrayVar(&over, "over", nil, "a let or a setting, and its values, as in lease=1..25, stall=2..29:3 or fencing=off,on; can be repeated: `NAME=VALUES`")
-	cmd.Flags().StringVar(&run, "run", "", "run only the sweep called `NAME`; with --over, sweep the run of that name")
+	addRun(cmd, &run, "run only the sweep called `NAME`; with --over, sweep the run of that name")
 	cmd.Flags().IntVar(&jobs, "jobs", 0, "how many cells run at once; 0 means one for each core")
 	a.addFull(cmd)
 	addFormat(cmd, &format, "text", "json", "csv", "markdown")
-	completeRuns(cmd)
 	completeSet(cmd, "over")
 	return cmd
 }
@@ -124,56 +117,27 @@ func (a *app) sweep(ctx context.Context, s *source, axes []compile.AxisSpec, run
 	bar := a.progress("cells")
 	defer bar.stop()
 	opts.Progress = bar.at
-	if len(axes) > 0 {
-		names := make([]compile.Override, len(axes))
-		for i := range axes {
-			names[i].Name = axes[i].Name
-		}
-		if err := override.CheckNames(s.script, names); err != nil {
-			return nil, err
-		}
-		if run != "" {
-			switch b := blockNamed(s.script, run); {
-			case b == nil:
-				return nil, noRun(run, blockNames(s.script, dsl.RunBlock))
-			case b.Kind == dsl.ExploreBlock:
-				return nil, fmt.Errorf("%q is an explore block, and --over sweeps a run; `dlock explore` takes it with --run %s", run, dsl.ShellWord(run))
-			case b.Kind == dsl.SweepBlock:
-				return nil, fmt.Errorf("%q is a sweep, and --over sweeps a run; leave --over out to run the sweep", run)
-			}
-			opts.Runs = []string{run}
-		}
-		sw, err := st.Sweep(ctx, axes, opts)
-		bar.stop()
-		var bad *study.ScriptError
-		if errors.As(err, &bad) {
-			a.diagnose(s, bad.Diagnostics)
-			return nil, nil //nolint:nilnil // the diagnostics have been shown
-		}
-		if errors.Is(err, context.Canceled) {
-			return &study.File{Script: s.script}, err
-		}
-		if err != nil {
-			return nil, err
-		}
-		return &study.File{Script: s.script, Items: []study.Item{{Sweep: sw}}}, nil
+	var err error
+	if opts.Runs, err = selection.Sweeps(s.script, run, axes); err != nil {
+		return nil, err
 	}
-	names := blockNames(s.script, dsl.SweepBlock)
-	switch b := blockNamed(s.script, run); {
-	case run != "" && b != nil && b.Kind == dsl.ExploreBlock:
-		return nil, otherKind(s.script, b)
-	case run != "" && b != nil && b.Kind == dsl.RunBlock:
-		return nil, fmt.Errorf("%q is a run; say what to vary with --over, as in --over servers=1,3,5", run)
-	case run != "" && b == nil && len(names) > 0:
-		return nil, noRun(run, names)
-	case len(names) == 0:
-		return nil, errors.New("the file has no sweep; say what to vary with --over, as in --over servers=1,3,5")
-	case run == "":
-		opts.Runs = names
-	default:
-		opts.Runs = []string{run}
+	if len(axes) == 0 {
+		return st.Do(ctx, opts)
 	}
-	return st.Do(ctx, opts)
+	sw, err := st.Sweep(ctx, axes, opts)
+	bar.stop()
+	var bad *study.ScriptError
+	if errors.As(err, &bad) {
+		a.diagnose(s, bad.Diagnostics)
+		return nil, nil //nolint:nilnil // the diagnostics have been shown
+	}
+	if errors.Is(err, context.Canceled) {
+		return &study.File{Script: s.script}, err
+	}
+	if err != nil {
+		return nil, err
+	}
+	return &study.File{Script: s.script, Items: []study.Item{{Sweep: sw}}}, nil
 }
 
 // printInterrupted prints the finished sweeps of a file. CSV has no totals, so it also lists the finished cells of the next one.

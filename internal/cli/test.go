@@ -12,7 +12,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"dlock/dsl"
 	"dlock/internal/disk"
 	"dlock/internal/report"
 	"dlock/internal/scripttest"
@@ -64,7 +63,6 @@ nothing to test.`,
   dlock test --run pause
   dlock test --update scenarios
   dlock test docs/tutorial.md`,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			args, documents := splitDocuments(args)
 			beside := ""
@@ -114,10 +112,8 @@ nothing to test.`,
 
 // tests is everything that a test has looked at.
 type tests struct {
-	tested    []*verdict
-	documents []*verdict
-	orphans   []string // goldens without a script
-	done      bool
+	scripttest.Suite
+	done bool
 }
 
 // testEverything tests scripts, and then the documents, whose commands run one after the other.
@@ -171,15 +167,15 @@ func (a *app) test(ctx context.Context, args []string, f testFlags, all *tests) 
 	}
 	var orphans []string
 	if filter == nil && !stopped && !f.claimsOnly && f.first() {
-		if orphans, err = findOrphans(layout, args, goldens); err != nil {
+		if orphans, err = layout.AllOrphans(args, goldens); err != nil {
 			return err
 		}
 	}
 	if !f.prune {
 		orphans = a.withoutLoneTraces(orphans)
 	}
-	tested := slices.DeleteFunc(results, func(v *verdict) bool { return v.skipped })
-	*all = tests{tested: tested, orphans: orphans, done: true}
+	tested := slices.DeleteFunc(results, func(v *scripttest.Result) bool { return v.Excluded })
+	*all = tests{Suite: scripttest.Suite{Scripts: tested, Orphans: orphans}, done: true}
 	if len(tested) == 0 && len(orphans) == 0 && a.worst == ok {
 		if filter != nil && len(found) > 0 {
 			return failf(refuted, "nothing to test: no script or run matches %q", f.run)
@@ -197,7 +193,7 @@ func (a *app) test(ctx context.Context, args []string, f testFlags, all *tests) 
 		a.printf("FAIL  %s: its script is gone; `dlock test --prune` removes it\n", display.Path(o))
 	}
 	a.printNotes(tested)
-	a.summary(all.totals(), len(orphans))
+	a.summary(all.Totals(), len(orphans))
 	return nil
 }
 
@@ -230,9 +226,7 @@ func (a *app) testUsage(args []string, f testFlags) (*regexp.Regexp, error) {
 		return nil, errors.New("dlock test needs files: standard input has no golden")
 	case f.claimsOnly && (f.update || f.prune):
 		return nil, errors.New("--claims-only ignores goldens: leave out --update and --prune")
-	case f.jobs < 0:
-		return nil, errors.New("--jobs must be 0 or more")
-	case (f.update || f.prune) && a.inCI() && !f.force:
+	case (f.update || f.prune) && enabled(a.env, "CI") && !f.force:
 		return nil, errors.New("goldens are not changed in CI: look at the difference where you work, or use --force")
 	case (f.update || f.prune) && f.shard != "":
 		return nil, errors.New("--update and --prune look at all goldens: leave out --shard")
@@ -264,34 +258,6 @@ func (f *testFlags) part(found []input) []input {
 // first tells whether this part is the one that looks for goldens without scripts.
 func (f *testFlags) first() bool { return f.shard == "" || strings.HasPrefix(f.shard, "1/") }
 
-// chosen tells whether a filter matches a script's file name or a run of it.
-func chosen(filter *regexp.Regexp, name string, s *dsl.Script) bool {
-	return filter == nil || filter.MatchString(name) || s != nil && slices.ContainsFunc(runNames(s), filter.MatchString)
-}
-
-// findOrphans looks for goldens without scripts below every folder that is tested.
-func findOrphans(layout golden.Layout, args []string, goldens map[string]string) ([]string, error) {
-	var all []string
-	for _, arg := range args {
-		root := filepath.Clean(arg)
-		if !isDir(root) {
-			if layout.Dir != "" {
-				return nil, nil // a folder of goldens cannot be held against single files
-			}
-			continue
-		}
-		orphans, err := layout.Orphans(root, goldens)
-		if err != nil {
-			return nil, err
-		}
-		for _, o := range orphans {
-			all = append(all, filepath.ToSlash(o))
-		}
-	}
-	slices.Sort(all)
-	return slices.Compact(all), nil
-}
-
 // withoutLoneTraces prints a note for traces that have neither script nor golden. They do not fail the test, because removing a script
 // with its golden has always been enough.
 func (a *app) withoutLoneTraces(orphans []string) (goldens []string) {
@@ -306,17 +272,17 @@ func (a *app) withoutLoneTraces(orphans []string) (goldens []string) {
 }
 
 // testAll runs the scripts, several at once, and returns their results in order.
-func (a *app) testAll(ctx context.Context, found []input, layout golden.Layout, filter *regexp.Regexp, f testFlags) (results []*verdict, stopped bool) {
+func (a *app) testAll(ctx context.Context, found []input, layout golden.Layout, filter *regexp.Regexp, f testFlags) (results []*scripttest.Result, stopped bool) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	done := make([]chan *verdict, len(found))
+	done := make([]chan *scripttest.Result, len(found))
 	slots := make(chan struct{}, workers(f.jobs))
 	for i, in := range found {
-		done[i] = make(chan *verdict, 1)
+		done[i] = make(chan *scripttest.Result, 1)
 		go func() {
 			slots <- struct{}{}
 			defer func() { <-slots }()
-			v := newVerdict(in, layout)
+			v := scripttest.Start(in.name, layout.Path(in.name, in.root))
 			defer func() { done[i] <- v }()
 			if ctx.Err() == nil {
 				a.testOne(ctx, v, filter, f.mode())
@@ -332,42 +298,15 @@ func (a *app) testAll(ctx context.Context, found []input, layout golden.Layout, 
 			break
 		}
 		results = append(results, v)
-		if v.skipped {
+		if v.Excluded {
 			continue
 		}
-		a.end(v.status())
+		a.end(statusOf(v))
 		if f.failFast && v.Outcome != scripttest.Holds {
 			return results, true
 		}
 	}
 	return results, false
-}
-
-// told is what was tested, for programs.
-func (t *tests) told() []report.Tested {
-	all := slices.Concat(t.tested, t.documents)
-	files := make([]report.Tested, len(all))
-	for i, v := range all {
-		files[i] = v.Tested
-		files[i].OK = v.Outcome == scripttest.Holds && !v.Skipped
-	}
-	return files
-}
-
-// totals counts what was tested.
-func (t *tests) totals() report.TestTotals {
-	totals := report.TestTotals{Scripts: len(t.tested), Documents: len(t.documents)}
-	for _, v := range slices.Concat(t.tested, t.documents) {
-		if v.Outcome != scripttest.Holds {
-			totals.Failed++
-		}
-		if v.Skipped {
-			totals.Skipped++
-		}
-		totals.NotJudged += v.Unjudged
-		totals.Runs, totals.Claims = totals.Runs+v.Blocks, totals.Claims+v.Claimed
-	}
-	return totals
 }
 
 // summary counts what was tested: scripts that are as they should be first, then those that are not.

@@ -51,15 +51,15 @@ func (a *app) testDocuments(ctx context.Context, names []string, f testFlags, al
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		v := &verdict{Result: scripttest.Start(name, ""), in: input{name: name}}
+		v := scripttest.Start(name, "")
 		text, err := a.readRaw(name)
 		if err == nil {
-			text, err = doctest.Test(v.Result, text, f.update, documentCommand)
+			text, err = doctest.Test(v, text, f.update, documentCommand)
 		}
 		if err != nil {
 			v.Refuse(scripttest.Unreadable, message(err))
 		}
-		all.documents = append(all.documents, v)
+		all.Documents = append(all.Documents, v)
 		commands += v.Claimed
 		if err == nil && text != nil {
 			if err := a.write([]disk.File{{Path: name, Text: text}}, nil); err != nil {
@@ -68,7 +68,7 @@ func (a *app) testDocuments(ctx context.Context, names []string, f testFlags, al
 			written++
 			a.printf("updated  %s\n", display.Path(name))
 		}
-		a.end(v.status())
+		a.end(statusOf(v))
 		if v.Outcome != scripttest.Holds {
 			failed++
 			a.printf("FAIL  %s\n%s", display.Path(name), display.Indent(v.Says))

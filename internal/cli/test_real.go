@@ -1,15 +1,14 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
 	"dlock/dsl"
-	"dlock/dsl/compile"
 	"dlock/internal/replay/judge"
 	"dlock/internal/report"
 	"dlock/internal/scripttest"
@@ -32,9 +31,9 @@ func (a *app) testOn(ctx context.Context, args []string, f testFlags, all *tests
 	if err != nil {
 		return err
 	}
-	err = a.replayTests(ctx, j, f.part(found), filter, true, func(v *verdict) bool {
-		all.tested = append(all.tested, v)
-		a.end(v.status())
+	err = a.replayTests(ctx, j, f.part(found), filter, true, func(v *scripttest.Result) bool {
+		all.Scripts = append(all.Scripts, v)
+		a.end(statusOf(v))
 		a.printReplayed(v)
 		return !f.failFast || v.Outcome == scripttest.Holds
 	})
@@ -42,12 +41,12 @@ func (a *app) testOn(ctx context.Context, args []string, f testFlags, all *tests
 		return err
 	}
 	all.done = true
-	t := all.totals()
+	t := all.Totals()
 	if t.Claims > 0 || a.worst != ok {
 		a.summaryOn(j, all)
 		return nil
 	}
-	for _, v := range all.tested { // the reports must fail too
+	for _, v := range all.Scripts { // the reports must fail too
 		v.Skipped = false
 		v.Refuse(scripttest.Fails, nothingJudged)
 	}
@@ -58,13 +57,14 @@ const nothingJudged = "no claim was judged"
 
 // replayTests judges files on a lock and hands the results to each in order, until it returns false. With named, a file that was
 // named itself must not be skipped.
-func (a *app) replayTests(ctx context.Context, j *judge.Judge, found []input, filter *regexp.Regexp, named bool, each func(*verdict) bool) error {
-	var results []*verdict
+func (a *app) replayTests(ctx context.Context, j *judge.Judge, found []input, filter *regexp.Regexp, named bool, each func(*scripttest.Result) bool) error {
+	var results []*scripttest.Result
 	var plans []*judge.Plan
+	var inputs []input
 	for _, in := range found {
-		v := &verdict{Result: scripttest.Start(in.name, ""), in: in}
-		if plan := a.planTest(j, v, filter); !v.skipped {
-			results, plans = append(results, v), append(plans, plan)
+		v := scripttest.Start(in.name, "")
+		if plan := a.planTest(j, v, filter); !v.Excluded {
+			inputs, results, plans = append(inputs, in), append(results, v), append(plans, plan)
 			if named {
 				a.reportRefusals(j, in, plan, false)
 			}
@@ -81,7 +81,7 @@ func (a *app) replayTests(ctx context.Context, j *judge.Judge, found []input, fi
 		case v.Outcome == scripttest.Holds:
 			v.Replayed(file)
 		}
-		if named && v.in.root == "" {
+		if named && inputs[i].root == "" {
 			if n := len(plans[i].Refused()); n > 0 {
 				v.Refuse(scripttest.Unreadable, count(n, "run")+" cannot be replayed")
 			} else if v.Skipped {
@@ -94,16 +94,13 @@ func (a *app) replayTests(ctx context.Context, j *judge.Judge, found []input, fi
 }
 
 // planTest returns the plan of a file. If the file has errors, they are in v and the plan is empty.
-func (a *app) planTest(j *judge.Judge, v *verdict, filter *regexp.Regexp) *judge.Plan {
-	text, err := a.read(v.in.name)
-	if err != nil {
-		v.Refuse(scripttest.Unreadable, message(err))
+func (a *app) planTest(j *judge.Judge, v *scripttest.Result, filter *regexp.Regexp) *judge.Plan {
+	script, ds, text := a.parseTest(v, filter)
+	if !v.Pending() {
 		return &judge.Plan{}
 	}
-	script, ds := compile.Parse(v.File, text)
-	v.skipped = !chosen(filter, v.File, script)
 	var plan *judge.Plan
-	if !ds.HasErrors() && !v.skipped {
+	if !ds.HasErrors() {
 		var more dsl.Diagnostics
 		plan, more = j.Plan(script, nil, func(run string) bool { return filter == nil || filter.MatchString(v.File) || filter.MatchString(run) })
 		ds = slices.Concat(ds, more).Sort()
@@ -116,42 +113,29 @@ func (a *app) planTest(j *judge.Judge, v *verdict, filter *regexp.Regexp) *judge
 }
 
 // printReplayed prints every file as it ends, since replays take real time.
-func (a *app) printReplayed(v *verdict) {
-	word := "FAIL"
-	switch {
-	case v.Skipped:
+func (a *app) printReplayed(v *scripttest.Result) {
+	word := statusOf(v).word()
+	if v.Skipped {
 		word = "skip"
-	case v.Outcome == scripttest.Holds:
-		word = "ok"
-	case v.Outcome == scripttest.Unknown:
-		word = "?"
 	}
-	a.printf("%-4s  %s\n", word, display.Path(v.in.name))
+	a.printf("%-4s  %s\n", word, display.Path(v.File))
 	if text := strings.TrimSpace(v.Says + strings.Join(v.Notes, "\n")); text != "" {
 		a.printf("%s", display.Indent(display.Text(text+"\n")))
 	}
 }
 
 func (a *app) summaryOn(j *judge.Judge, all *tests) {
-	t, open := all.totals(), 0
-	for _, v := range all.tested {
+	t, open := all.Totals(), 0
+	for _, v := range all.Scripts {
 		if v.Outcome == scripttest.Unknown {
 			open++
 		}
 	}
-	word := "FAIL"
-	switch a.worst {
-	case ok:
-		word = "ok"
-	case inconclusive:
-		word = "?"
-	}
-	some := func(n int, what string) string {
-		if n == 0 {
-			return ""
-		}
-		return fmt.Sprintf(", %d %s", n, what)
-	}
-	a.printf("%-4s  on %s: %s passed%s; %s judged%s\n", word, display.Text(j.Library), count(t.Scripts-t.Failed-t.Skipped, "script"),
+	a.printf("%-4s  on %s: %s passed%s; %s judged%s\n", a.worst.word(), display.Text(j.Library), count(t.Scripts-t.Failed-t.Skipped, "script"),
 		some(t.Failed-open, "failed")+some(open, "inconclusive")+some(t.Skipped, "skipped"), count(t.Claims, "claim"), some(t.NotJudged, "not judged"))
+}
+
+// word labels the result of a replay.
+func (s status) word() string {
+	return cmp.Or(map[status]string{ok: "ok", inconclusive: "?"}[s], "FAIL")
 }

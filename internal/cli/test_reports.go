@@ -32,10 +32,8 @@ var testFormats = []string{"junit", "tap", "json"}
 
 func (f *reportFlags) register(cmd *cobra.Command) {
 	cmd.Flags().StringArrayVar(&f.reports, "report", nil, "also write the result as `FORMAT=FILE`; the format is "+words.List(testFormats, "or")+"; can be repeated")
-	f.annotations = "auto"
-	cmd.Flags().Var(&choice{value: &f.annotations, words: []string{"auto", "always", "never"}}, "annotations", "mark the lines that fail on GitHub; auto does it in GitHub Actions")
+	addChoice(cmd, &f.annotations, "annotations", "auto", "mark the lines that fail on GitHub; auto does it in GitHub Actions", "auto", "always", "never")
 	cmd.Flags().StringVar(&f.site, "site", "", "link each failure in the summary on GitHub to the playground at `URL`")
-	complete(cmd, "annotations", "auto", "always", "never")
 }
 
 // check finds what speaks against the reports before anything is tested. Scripts are what the test reads.
@@ -67,7 +65,7 @@ func (f *reportFlags) check(scripts []string) ([]testReport, error) {
 
 // tell writes the reports and what GitHub reads.
 func (a *app) tell(t *tests, reports []testReport, f *reportFlags) error {
-	results := &ci.Results{Files: t.told(), Orphans: t.orphans}
+	results := &ci.Results{Files: t.Files(), Orphans: t.Orphans}
 	var files []disk.File
 	for _, r := range reports {
 		var b bytes.Buffer
@@ -106,7 +104,7 @@ func (a *app) writeReport(w io.Writer, format string, t *tests, results *ci.Resu
 	case "tap":
 		return ci.TAP(w, results)
 	}
-	return report.TestJSON(w, results.Files, t.orphans, t.totals())
+	return report.TestJSON(w, results.Files, t.Orphans, t.Totals())
 }
 
 // fromRoot names a file as GitHub and GitLab do, from the folder of the repository.

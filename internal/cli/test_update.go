@@ -2,11 +2,9 @@ package cli
 
 import (
 	"fmt"
-	"path/filepath"
 	"regexp"
 	"strings"
 
-	"dlock/dsl/compile"
 	"dlock/internal/disk"
 	"dlock/internal/scripttest"
 	"dlock/internal/scripttest/golden"
@@ -17,17 +15,13 @@ import (
 // count.
 func (a *app) recordable(found []input, layout golden.Layout, filter *regexp.Regexp) error {
 	for _, in := range found {
+		g := layout.Path(in.name, in.root)
 		if filter != nil {
-			text, err := a.read(in.name)
-			if err != nil {
-				continue // told when it is its turn
-			}
-			name := filepath.ToSlash(in.name)
-			if script, _ := compile.Parse(name, text); !chosen(filter, name, script) {
-				continue
+			v := scripttest.Start(in.name, g)
+			if a.parseTest(v, filter); !v.Pending() {
+				continue // an unreadable script is reported in its turn
 			}
 		}
-		g := layout.Path(in.name, in.root)
 		for _, path := range []string{g, golden.TracePath(g)} {
 			if err := disk.Creatable(path); err != nil {
 				return fmt.Errorf("nothing was run: --update cannot write %s: %w", display.Path(path), err)
@@ -58,19 +52,10 @@ func goOn(blocking []string, others int, forced bool) string {
 }
 
 // update records all transcripts, or none if something speaks against one of them.
-func (a *app) update(tested []*verdict, orphans []string, f testFlags) error {
-	var recorded []disk.File
-	var blocking []string
-	written := 0
-	for _, v := range tested {
-		switch {
-		case v.Transcript == nil || v.Outcome != scripttest.Holds && !f.force:
-			blocking = append(blocking, v.in.name) // a script with errors has nothing to record, whatever is forced
-		case f.update:
-			// The trace goes first. After a kill in between, its checksum exposes the old golden, whereas a new golden
-			// without a trace would pass for one of an older release.
-			recorded = append(recorded, disk.File{Path: golden.TracePath(v.golden), Text: v.Trace}, disk.File{Path: v.golden, Text: v.Transcript})
-		}
+func (a *app) update(tested []*scripttest.Result, orphans []string, f testFlags) error {
+	recorded, blocking := scripttest.Recordings(tested, f.force)
+	if !f.update {
+		recorded = nil
 	}
 	if f.update && (len(blocking) > 0 || a.worst != ok && !f.force) {
 		return failf(a.worst, "no golden was changed; %s", goOn(blocking, len(tested)-len(blocking), f.force))
@@ -89,18 +74,11 @@ func (a *app) update(tested []*verdict, orphans []string, f testFlags) error {
 	if err := a.write(recorded, removed); err != nil {
 		return fmt.Errorf("no golden was changed: %w", err)
 	}
+	written := 0
 	for _, v := range tested {
-		switch {
-		case !f.update || v.Transcript == nil || v.UpToDate:
-			continue
-		case v.Golden.State == "missing":
+		if f.update && v.MarkRecorded() {
 			written++
-			v.Golden.State = "new"
-			a.printf("new      %s\n", display.Path(v.golden))
-		default:
-			written++
-			v.Golden.State, v.Golden.Outdated = "updated", false
-			a.printf("updated  %s\n", display.Path(v.golden))
+			a.printf("%-8s %s\n", v.Golden.State, display.Path(v.Golden.File))
 			for _, flip := range v.Flips {
 				a.printf("         flips: %s\n", flip)
 			}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -15,6 +14,7 @@ import (
 	"dlock/internal/share"
 	"dlock/internal/share/enclosure"
 	"dlock/internal/study"
+	"dlock/internal/study/selection"
 )
 
 // verifyLimit bounds the work that somebody else's transcript can cause: about two million small cells.
@@ -35,9 +35,6 @@ Exit code 1 if a transcript differs, 3 at the work limit. One that shows a faile
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return errors.New("dlock verify needs a transcript that `dlock run --source` printed, or - for standard input")
-			}
-			if limit < 0 {
-				return errors.New("--limit must be 0 or more")
 			}
 			for _, arg := range args {
 				err := a.verify(cmd.Context(), arg, limit)
@@ -107,14 +104,10 @@ func (a *app) runEnclosed(ctx context.Context, e *enclosure.Enclosure, limit int
 		return nil, faulty
 	}
 	s.warnings = nil // they are for whoever wrote it
-	var only []string
-	if e.Run != "" {
-		if names := runNames(s.script); !slices.Contains(names, e.Run) {
-			return nil, noRun(e.Run, names)
-		}
-		only = []string{e.Run}
+	if e.Run != "" && selection.Block(s.script, e.Run) == nil {
+		return nil, selection.Unknown(e.Run, selection.Names(s.script))
 	}
-	file, err := a.studyWith(ctx, s, over, study.Options{Runs: only, RunsOnly: true, MaxWork: limit})
+	file, err := a.studyWith(ctx, s, over, study.Options{Runs: selection.Only(e.Run), RunsOnly: true, MaxWork: limit})
 	if err != nil || file == nil {
 		return nil, cmp.Or(err, faulty)
 	}

@@ -32,8 +32,6 @@ If a law is broken several times, the list is about the first time, or about the
 tick that --at names. The exit code is 3 if a limit or an interrupt left changes untried.`,
 		Example: `  dlock why scenarios/pause.dlk
   dlock why scenarios/pause.dlk --run unfenced --law stale-write`,
-		Args:              oneFile,
-		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var laws []audit.Law
 			if cmd.Flags().Changed("law") {
@@ -41,9 +39,6 @@ tick that --at names. The exit code is 3 if a limit or an interrupt left changes
 				if laws, err = parseLaws(law); err != nil {
 					return err
 				}
-			}
-			if cmd.Flags().Changed("at") && at < 0 {
-				return errors.New("--at needs a tick, which is 0 or more")
 			}
 			s, err := a.oneScript(args[0])
 			if err != nil || s == nil {
@@ -71,10 +66,9 @@ tick that --at names. The exit code is 3 if a limit or an interrupt left changes
 		},
 	}
 	over.register(cmd)
-	cmd.Flags().StringVar(&run, "run", "", "only the run of this name, or with --set one cell of the sweep")
+	addRun(cmd, &run, "only the run of this name, or with --set one cell of the sweep")
 	cmd.Flags().StringVar(&law, "law", "", "explain only this law")
 	cmd.Flags().Var(atFlag, "at", "explain what is broken at this tick, in place of each law's first time")
-	completeRuns(cmd)
 	complete(cmd, "law", lawWords()...)
 	a.addFull(cmd)
 	addFormat(cmd, &format, "text", "json", "markdown")

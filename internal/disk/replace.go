@@ -10,6 +10,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+
+	"dlock/internal/source/display"
 )
 
 // File is a file to be written.
@@ -235,7 +237,7 @@ func (s *step) finish(undo bool) error {
 func writeBeside(path string, text []byte, mode fs.FileMode) (string, error) {
 	tmp, err := temporary(filepath.Dir(path), mode)
 	if err != nil {
-		return "", &fs.PathError{Op: "write", Path: path, Err: cause(err)} // the name of the temporary file tells nobody anything
+		return "", &fs.PathError{Op: "write", Path: path, Err: display.Cause(err)} // the name of the temporary file tells nobody anything
 	}
 	name := tmp.Name()
 	_, err = tmp.Write(text)
@@ -247,14 +249,6 @@ func writeBeside(path string, text []byte, mode fs.FileMode) (string, error) {
 		return "", errors.Join(fmt.Errorf("%s: %w", path, err), os.Remove(name))
 	}
 	return name, nil
-}
-
-func cause(err error) error {
-	var p *fs.PathError
-	if errors.As(err, &p) {
-		return p.Err
-	}
-	return err
 }
 
 func readBack(path string, want []byte) error {

@@ -43,17 +43,11 @@ func Writable(path string) error {
 	case !info.IsDir():
 		return fmt.Errorf("%s is not a folder", display.Path(dir))
 	}
-	if err := Probe(dir); err != nil {
-		return display.Cause(err)
-	}
-	return nil
+	return display.Cause(Probe(dir))
 }
 
 // Creatable tells why a file cannot be written whose folders are made if they are missing, without the name of the file.
 func Creatable(path string) error {
-	if path == "-" {
-		return Writable(path)
-	}
 	for {
 		dir := filepath.Dir(path)
 		info, err := os.Stat(dir)

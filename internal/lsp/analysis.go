@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"dlock/dsl"
-	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/report/run"
 	"dlock/internal/study"
+	"dlock/internal/study/selection"
 )
 
 // patience is how long the runs of a file may take before an editor goes without their outcomes.
@@ -43,15 +43,7 @@ type outcome struct {
 
 func analyse(t *text) *analysis {
 	a := &analysis{text: t, occurrences: sync.OnceValue(func() []dsl.Occurrence { return dsl.Occurrences([]byte(t.whole)) })}
-	a.script, a.faults = compile.Parse("", []byte(t.whole))
-	if a.script == nil || a.faults.HasErrors() {
-		return a
-	}
-	st, more := study.Open(a.script, nil)
-	a.faults = slices.Concat(a.faults, more).Sort()
-	if !a.faults.HasErrors() {
-		a.study = st
-	}
+	a.script, a.study, a.faults = study.Load("", []byte(t.whole))
 	return a
 }
 
@@ -61,12 +53,7 @@ func (a *analysis) play(ctx context.Context) map[int][]outcome {
 		return a.outcomes
 	}
 	a.played, a.outcomes = true, map[int][]outcome{}
-	var names []string
-	for _, b := range a.script.Blocks {
-		if b.Kind == dsl.RunBlock {
-			names = append(names, b.Name)
-		}
-	}
+	names := selection.Names(a.script, dsl.RunBlock)
 	if len(names) == 0 && (len(a.script.Blocks) > 0 || len(a.study.Families()) > 0) {
 		return a.outcomes
 	}

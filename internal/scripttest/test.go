@@ -49,6 +49,7 @@ const (
 type Result struct {
 	report.Tested // for programs; without OK, which Outcome says
 	Outcome       Outcome
+	Excluded      bool         // a filter left it out
 	Says          string       // what to print about it
 	Summary       string       // the first failure, in one line
 	LineEnds      bool         // the golden matches, and has CRLF line ends
@@ -77,6 +78,9 @@ func Start(name, golden string) *Result {
 	}}
 }
 
+// Pending reports whether a test that was started is neither excluded nor refused.
+func (r *Result) Pending() bool { return !r.Excluded && r.Outcome == Holds }
+
 // Refuse notes that something keeps the script from being tested.
 func (r *Result) Refuse(o Outcome, why string) {
 	r.Error = why
@@ -95,7 +99,7 @@ func (r *Result) Invalid(all dsl.Diagnostics, text []byte) {
 
 // Test judges a parsed script with the given text.
 func (r *Result) Test(ctx context.Context, script *dsl.Script, ds dsl.Diagnostics, text []byte, mode Mode) {
-	st, all := prepare(script, ds)
+	st, all := study.Prepare(script, ds)
 	r.Diagnostics, r.Source = report.FaultsOf(all), text
 	if st == nil {
 		r.Invalid(all, text)
@@ -161,19 +165,6 @@ func (r *Result) noGolden() string {
 		return said // and none can be recorded until they hold
 	}
 	return fmt.Sprintf("%s: `dlock test --update %s` records it", said, dsl.ShellFile(r.File))
-}
-
-// prepare finds all that is wrong with a script; a nil study cannot be run.
-func prepare(s *dsl.Script, ds dsl.Diagnostics) (*study.Study, dsl.Diagnostics) {
-	if s == nil || ds.HasErrors() {
-		return nil, ds
-	}
-	st, more := study.Open(s, nil)
-	all := append(ds, more...).Sort()
-	if all.HasErrors() {
-		return nil, all
-	}
-	return st, all
 }
 
 func outcomeOf(err error) Outcome {

@@ -4,6 +4,7 @@ package study
 
 import (
 	"math/big"
+	"slices"
 
 	"dlock/audit"
 	"dlock/dsl"
@@ -103,24 +104,14 @@ type File struct {
 	Diagnostics dsl.Diagnostics
 }
 
-// Failed tells whether a claim of any item failed or is vacuous.
+// Failed reports whether the Status of any item is Failed.
 func (f *File) Failed() bool {
-	for _, it := range f.Items {
-		if it.Run != nil && it.Run.Failed() || it.Sweep != nil && it.Sweep.Failed() || it.Explore != nil && it.Explore.Failed() {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(f.Items, func(it Item) bool { return it.Status().Failed })
 }
 
-// Inconclusive tells whether any run or cell stopped at a limit of the engine.
+// Inconclusive reports whether the Status of any item is Inconclusive.
 func (f *File) Inconclusive() bool {
-	for _, it := range f.Items {
-		if it.Status().Inconclusive {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(f.Items, func(it Item) bool { return it.Status().Inconclusive })
 }
 
 // Item is a run, a sweep or an explore block.

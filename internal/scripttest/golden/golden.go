@@ -219,3 +219,26 @@ func Load(path string) ([]byte, error) {
 
 // LF returns text with LF in place of CRLF.
 func LF(text []byte) []byte { return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) }
+
+// AllOrphans looks for goldens without scripts below every folder that is tested.
+func (l Layout) AllOrphans(args []string, goldens map[string]string) ([]string, error) {
+	var all []string
+	for _, arg := range args {
+		root := filepath.Clean(arg)
+		if info, err := os.Stat(root); err != nil || !info.IsDir() {
+			if l.Dir != "" {
+				return nil, nil // a folder of goldens cannot be held against single files
+			}
+			continue
+		}
+		orphans, err := l.Orphans(root, goldens)
+		if err != nil {
+			return nil, err
+		}
+		for _, o := range orphans {
+			all = append(all, filepath.ToSlash(o))
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all), nil
+}

@@ -7,11 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
-	"slices"
 	"strings"
 
 	"dlock/dsl"
-	"dlock/dsl/compile"
 	"dlock/internal/report"
 	"dlock/internal/report/family"
 	"dlock/internal/report/show"
@@ -105,23 +103,9 @@ func ask(ctx context.Context, text []byte, q Query) (*Answer, error) {
 	return nil, fmt.Errorf("there is no question %q", q.Do)
 }
 
-// opened parses a text and compiles it; without a study, the diagnostics say why.
-func opened(text []byte, name string) (*dsl.Script, *study.Study, dsl.Diagnostics) {
-	script, ds := compile.Parse(name, text)
-	if ds.HasErrors() {
-		return script, nil, ds
-	}
-	st, more := study.Open(script, nil)
-	ds = slices.Concat(ds, more).Sort()
-	if ds.HasErrors() {
-		st = nil
-	}
-	return script, st, ds
-}
-
 // run plays the single runs of a file.
 func run(ctx context.Context, text []byte, q Query) (*Answer, error) {
-	script, st, ds := opened(text, q.File)
+	script, st, ds := study.Load(q.File, text)
 	a := &Answer{Faults: faults(ds)}
 	if st == nil {
 		return a, nil
@@ -151,7 +135,7 @@ func run(ctx context.Context, text []byte, q Query) (*Answer, error) {
 
 // block computes a sweep or searches a family. The run that it shows is the smallest member that breaks the gravest law.
 func block(ctx context.Context, text []byte, q Query) (*Answer, error) {
-	script, st, ds := opened(text, q.File)
+	script, st, ds := study.Load(q.File, text)
 	if st == nil {
 		return &Answer{Faults: faults(ds)}, nil
 	}

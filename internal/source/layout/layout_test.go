@@ -1,4 +1,4 @@
-package cli
+package layout
 
 import (
 	"fmt"
@@ -22,7 +22,7 @@ func TestLayoutDifference(t *testing.T) {
 		out, _ := dsl.Format([]byte(text), "")
 		got := ""
 		if formatted := string(lineend.Like([]byte(text), out)); formatted != text {
-			line, reason := layoutDifference(text, formatted)
+			line, reason := Difference(text, formatted)
 			got = fmt.Sprintf("%d: %s", line, reason)
 		}
 		if got != want {
