@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -67,14 +68,11 @@ func (x *exploration) usage(cmd *cobra.Command, args []string) (scripts []string
 		return nil, errors.New("--merge runs alone, after all shards are done; so does --emit")
 	}
 	x.opts = study.Options{Jobs: workers(x.jobs), Limit: x.limit, Brute: x.brute, MergeOnly: x.merge != nil, PartOnly: x.shard != ""}
-	for _, l := range x.laws {
-		x.opts.Until |= 1 << l
-	}
-	switch {
-	case !x.first:
-		x.opts.Until = 0
-	case len(x.laws) == 0:
-		x.opts.Until = study.Safety
+	if x.first {
+		for _, l := range x.laws {
+			x.opts.Until |= 1 << l
+		}
+		x.opts.Until = cmp.Or(x.opts.Until, study.Safety)
 	}
 	if x.shard != "" {
 		if x.opts.Shard, x.opts.Shards, err = shardOf(x.shard); err != nil {
@@ -105,10 +103,8 @@ func (x *exploration) checkTargets(scripts []string) error {
 	if x.resume != "" {
 		read = append(read, x.resume)
 	}
-	for _, name := range []string{x.checkpoint, x.out} {
-		if name != "" {
-			read = append(read, name)
-		}
+	if x.checkpoint != "" {
+		read = append(read, x.checkpoint)
 	}
 	return checkTargets([]target{{"--emit", x.emit}}, read, x.force)
 }

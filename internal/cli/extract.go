@@ -46,8 +46,8 @@ func (a *app) givesBack(cmd *cobra.Command) {
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
-		if there, err := os.ReadFile(out); out != stdinName && (err != nil || string(there) != one) { // the same text again does no harm
-			if err := checkTargets([]target{{"-o", out}}, args, force); err != nil {
+		if there, err := os.ReadFile(out); err != nil || string(there) != one { // the same text again does no harm
+			if err := checkOutput(out, args, force); err != nil {
 				return err
 			}
 		}

@@ -76,14 +76,14 @@ func addFormat(cmd *cobra.Command, value *string, words ...string) {
 }
 
 // flagError says what is wrong with a flag, and which one was probably meant.
-func (a *app) flagError(cmd *cobra.Command, err error) error {
+func flagError(cmd *cobra.Command, err error) error {
 	var unknown *pflag.NotExistError
 	if errors.As(err, &unknown) {
 		name, dashes := unknown.GetSpecifiedName(), "--"
 		if unknown.GetSpecifiedShortnames() != "" {
 			dashes = "-"
 		}
-		return fmt.Errorf("%s has no flag %s%s; %s", cmd.CommandPath(), dashes, name, a.flagHint(cmd, name))
+		return fmt.Errorf("%s has no flag %s%s; %s", cmd.CommandPath(), dashes, name, flagHint(cmd, name))
 	}
 	var invalid *pflag.InvalidValueError
 	var number *strconv.NumError
@@ -102,7 +102,7 @@ func (a *app) flagError(cmd *cobra.Command, err error) error {
 
 // flagHint answers a flag that a command does not have: one that other tools have taught, another command's, or one that
 // is spelled nearly so.
-func (a *app) flagHint(cmd *cobra.Command, name string) string {
+func flagHint(cmd *cobra.Command, name string) string {
 	has := func(flag string) bool { f := cmd.Flags().Lookup(flag); return f != nil }
 	switch name {
 	case "v", "verbose":
@@ -136,7 +136,7 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 	if n := dsl.Nearest(name, names); n != "" && len(name) > 1 {
 		return "did you mean --" + n + "?"
 	}
-	if others := commandsWith(a.allCommands(), name); len(others) > 0 {
+	if others := commandsWith(Tree(), name); len(others) > 0 {
 		return strings.Join(others, ", ") + words.Plural(len(others), " has it", " have it")
 	}
 	return fmt.Sprintf("`%s --help` lists the flags", cmd.CommandPath())

@@ -117,8 +117,7 @@ func (a *app) gradeOne(ctx context.Context, key *grade.Key, one *grade.Submissio
 	if err != nil {
 		return sheet.Refused(one.Name, err.Error(), key), nil
 	}
-	text = dsl.Normalise(text)
-	script, ds := compile.Parse(one.Name, text)
+	script, ds := compile.Parse(one.Name, dsl.Normalise(text))
 	if ds.HasErrors() {
 		return sheet.Refused(one.Name, sheet.Fault(ds), key), nil
 	}

@@ -18,7 +18,7 @@ import (
 // commandsToHelp lists the command lines that print a help page.
 func commandsToHelp() [][]string {
 	pages := [][]string{nil, {"--help"}}
-	for _, c := range newApp(Streams{}).allCommands().Commands() {
+	for _, c := range Tree().Commands() {
 		if c.IsAvailableCommand() {
 			pages = append(pages, []string{c.Name(), "--help"})
 		}
@@ -61,7 +61,7 @@ func TestFoldingLosesNothing(t *testing.T) {
 }
 
 func TestHelpHasOneSentenceThenExamplesThenFlags(t *testing.T) {
-	for _, c := range newApp(Streams{}).allCommands().Commands() {
+	for _, c := range Tree().Commands() {
 		if strings.ContainsAny(c.Short, ".;") {
 			t.Errorf("%s: %q is not one sentence without its full stop", c.Name(), c.Short)
 		}
@@ -84,7 +84,7 @@ func TestEveryCommandIsInOneGroup(t *testing.T) {
 		grouped = append(grouped, g.commands...)
 	}
 	slices.Sort(grouped)
-	root := newApp(Streams{}).allCommands()
+	root := Tree()
 	want := commandNames(root)
 	if !slices.Contains(want, "help") {
 		want = append(want, "help") // cobra adds it when it runs
@@ -101,7 +101,7 @@ func TestExamplesOfHelpRun(t *testing.T) {
 	desk := t.TempDir()
 	copyOf(t, filepath.Join("..", ".."), desk)
 	t.Chdir(desk)
-	root := newApp(Streams{}).allCommands()
+	root := Tree()
 	root.InitDefaultHelpCmd()
 	for _, g := range commandGroups {
 		for _, name := range g.commands {

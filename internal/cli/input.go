@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -17,8 +16,8 @@ import (
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
+	"dlock/internal/disk"
 	"dlock/internal/report"
-	"dlock/internal/report/picture"
 	"dlock/internal/report/words"
 	"dlock/internal/scripttest/golden"
 	"dlock/internal/share"
@@ -26,7 +25,6 @@ import (
 	"dlock/internal/share/link"
 	"dlock/internal/source/display"
 	"dlock/internal/study"
-	"dlock/internal/web"
 )
 
 // stdinName is how standard input is named, on the command line and in what is printed.
@@ -195,42 +193,20 @@ func (a *app) readRaw(name string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return text, madeOf(name, text)
+	return text, share.CheckSchedule(name, text)
 }
 
 // readAtMost returns the first bytes of a file or of standard input.
-func (a *app) readAtMost(name string, limit int64) ([]byte, error) {
-	r := a.in
-	if name != stdinName {
-		f, err := os.Open(name)
-		if err != nil {
-			return nil, err
-		}
-		defer f.Close() //nolint:errcheck // nothing was written
-		r = f
+func (a *app) readAtMost(name string, limit int64) (text []byte, err error) {
+	if name == stdinName {
+		text, err = io.ReadAll(io.LimitReader(a.in, limit))
+	} else {
+		text, err = disk.ReadAtMost(name, limit)
 	}
-	text, err := io.ReadAll(io.LimitReader(r, limit))
-	if err != nil {
+	if p, is := errors.AsType[*fs.PathError](err); err != nil && (!is || p.Op != "open") {
 		return nil, fmt.Errorf("cannot read %s: %w", display.Path(name), display.Cause(err))
 	}
-	return text, nil
-}
-
-// madeOf refuses what dlock made of a schedule and is none: a report, a figure or a link.
-func madeOf(name string, text []byte) error {
-	var what string
-	command := "extract"
-	switch {
-	case bytes.HasPrefix(text, []byte(web.Begins)):
-		what = "report"
-	case bytes.HasPrefix(text, []byte(picture.Begins)):
-		what = "figure"
-	case share.IsLink(string(text)):
-		what, command = "link", "open"
-	default:
-		return nil
-	}
-	return fmt.Errorf("%s is a %s and no schedule; `dlock %s %s` gives back the schedule in it", display.Path(name), what, command, dsl.ShellFile(name))
+	return text, err
 }
 
 // script reads and parses a file; nil, once its diagnostics have been shown, if it cannot be run. Mere warnings wait for

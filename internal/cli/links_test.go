@@ -120,7 +120,7 @@ func TestDocumentsNameEveryCommand(t *testing.T) {
 	got := firstColumn(t, filepath.Join("docs", "commands.md"), "# Commands")
 	slices.Sort(got)
 	var want []string
-	for _, c := range newApp(Streams{}).allCommands().Commands() {
+	for _, c := range Tree().Commands() {
 		if c.IsAvailableCommand() && c.Name() != "help" {
 			want = append(want, c.Name())
 		}

@@ -50,12 +50,6 @@ func (a *app) root(args []string) (*cobra.Command, []string) {
 	return root, args
 }
 
-// allCommands is the whole tree, for hints. It belongs to an invocation of its own, so that making it changes no flag of this one.
-func (a *app) allCommands() *cobra.Command {
-	root, _ := newApp(Streams{In: a.in, Out: io.Discard, Err: io.Discard, Env: a.env}).root(nil)
-	return root
-}
-
 // trunk is the root without commands.
 func (a *app) trunk() *cobra.Command {
 	root := &cobra.Command{
@@ -83,7 +77,7 @@ A file "-" is standard input. A folder means every .dlk file below it.`,
 	root.SetIn(a.in)
 	root.SetOut(a.buffered)
 	root.SetErr(a.err)
-	root.SetFlagErrorFunc(a.flagError)
+	root.SetFlagErrorFunc(flagError)
 	root.SetHelpFunc(func(cmd *cobra.Command, _ []string) { a.help(cmd) })
 	a.globalFlags(root)
 	return root
@@ -151,8 +145,9 @@ func commandNames(root *cobra.Command) []string {
 	return names
 }
 
-// Tree gives all commands with their help, for programs that write manuals of it. None of them can be run.
+// Tree gives all commands with their help, for hints and manuals. None of them can be run.
 func Tree() *cobra.Command {
 	silent := Streams{Out: io.Discard, Err: io.Discard, Env: func(string) (string, bool) { return "", false }}
-	return newApp(silent).allCommands()
+	root, _ := newApp(silent).root(nil)
+	return root
 }

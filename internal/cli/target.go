@@ -1,22 +1,15 @@
 package cli
 
 import (
-	"bytes"
 	"context"
-	"errors"
 	"fmt"
-	"io"
-	"io/fs"
-	"os"
-	"regexp"
 	"slices"
 
 	"github.com/spf13/cobra"
 
 	"dlock/internal/disk"
-	"dlock/internal/report/picture"
+	"dlock/internal/share"
 	"dlock/internal/source/display"
-	"dlock/internal/web"
 )
 
 // target is a file that a command is to write.
@@ -47,7 +40,7 @@ func checkTargets(targets []target, read []string, force bool) error {
 		if err := disk.Writable(t.path); err != nil {
 			return fmt.Errorf("%s cannot write %s: %w", t.flag, display.Path(t.path), err)
 		}
-		own, err := ownWork(t.path)
+		own, err := share.Replaceable(t.path)
 		if err != nil {
 			return fmt.Errorf("%s cannot read %s: %w", t.flag, display.Path(t.path), display.Cause(err))
 		}
@@ -56,26 +49,6 @@ func checkTargets(targets []target, read []string, force bool) error {
 		}
 	}
 	return nil
-}
-
-// ownWork tells whether nothing of a person's is lost if a file is written over: it is missing or empty, or its text is dlock's.
-func ownWork(path string) (bool, error) {
-	f, err := os.Open(path)
-	if errors.Is(err, fs.ErrNotExist) {
-		return true, nil
-	}
-	if err != nil {
-		return false, err
-	}
-	defer f.Close()      //nolint:errcheck // nothing was written
-	const most = 1 << 20 // a part can be large, and a schedule has its title near the top
-	text, err := io.ReadAll(io.LimitReader(f, most))
-	if len(text) == 0 || bytes.HasPrefix(text, []byte(`{"dlock":`)) || bytes.HasPrefix(text, []byte(picture.Begins)) ||
-		bytes.HasPrefix(text, []byte(web.Begins)) { // how a part begins
-		return true, err
-	}
-	title := regexp.MustCompile(`(?m)^(scenario|run) ".*\b(member that breaks |schedule that breaks .*, shrunk from )`)
-	return title.Match(text), err
 }
 
 // addForce registers --force for a command that writes files.

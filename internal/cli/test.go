@@ -76,7 +76,8 @@ nothing to test.`,
 			if err != nil {
 				return err
 			}
-			if slices.ContainsFunc(reports, func(r testReport) bool { return r.path == stdinName }) {
+			toStdout := slices.ContainsFunc(reports, func(r testReport) bool { return r.path == stdinName })
+			if toStdout {
 				a.buffered.Reset(io.Discard) // what is said on the way is for people
 			}
 			var all tests
@@ -84,7 +85,7 @@ nothing to test.`,
 			if all.done {
 				a.printf("%s", beside)
 			}
-			if slices.ContainsFunc(reports, func(r testReport) bool { return r.path == stdinName }) {
+			if toStdout {
 				a.buffered.Reset(a.out)
 			}
 			if !all.done {

@@ -74,8 +74,8 @@ func (a *app) tell(t *tests, reports []testReport, f *reportFlags) error {
 		}
 		if r.path != stdinName {
 			files = append(files, disk.File{Path: r.path, Text: b.Bytes()})
-		} else if _, err := a.buffered.Write(b.Bytes()); err != nil {
-			return err
+		} else {
+			a.printf("%s", b.Bytes())
 		}
 	}
 	if err := a.write(files, nil); err != nil {

@@ -2,9 +2,9 @@ package lsp
 
 import (
 	"context"
-	"strings"
 
 	"dlock/dsl"
+	"dlock/internal/report/words"
 	"dlock/internal/source/lineend"
 )
 
@@ -21,13 +21,8 @@ func (a *analysis) diagnostic(d *dsl.Diagnostic) diagnostic {
 	if d.Severity == dsl.Warning {
 		severity = severityWarning
 	}
-	says := []string{d.Summary}
-	for _, more := range []string{d.Detail, d.Hint} {
-		if more != "" {
-			says = append(says, more)
-		}
-	}
-	return diagnostic{Range: a.span(d.Span), Severity: severity, Code: d.Code, Source: "dlock", Message: strings.Join(says, "\n")}
+	says := words.Join([]string{d.Summary, d.Detail, d.Hint}, "\n")
+	return diagnostic{Range: a.span(d.Span), Severity: severity, Code: d.Code, Source: "dlock", Message: says}
 }
 
 // actions are the fixes of faults in a range.

@@ -30,10 +30,7 @@ func symbols(_ context.Context, a *analysis, _ *place) (any, error) {
 	}
 	for _, b := range a.script.Blocks {
 		head, until := a.span(b.Span), cmp.Or(ends[b.Span.Start.Line], len(a.lines))-1
-		name := b.Name
-		if name == "" {
-			name = b.Kind.String()
-		}
+		name := cmp.Or(b.Name, b.Kind.String())
 		out = append(out, symbol{Name: name, Detail: b.Kind.String(), Kind: kindFunction, Range: span{head.Start, a.lineSpan(until).End}, SelectionRange: head, Children: lets(&b.Body)})
 	}
 	return out, nil

@@ -14,10 +14,12 @@ type span struct {
 }
 
 type documentID struct {
-	URI string `json:"uri"`
+	URI     string `json:"uri"`
+	Version int    `json:"version"`
+	Text    string `json:"text"` // of didOpen
 }
 
-// place is what most requests are about.
+// place has the parameters of any message about a document.
 type place struct {
 	TextDocument documentID `json:"textDocument"`
 	Position     position   `json:"position"`
@@ -26,21 +28,6 @@ type place struct {
 	Context      *struct {
 		IncludeDeclaration bool `json:"includeDeclaration"`
 	} `json:"context"`
-}
-
-type openParams struct {
-	TextDocument struct {
-		URI     string `json:"uri"`
-		Version int    `json:"version"`
-		Text    string `json:"text"`
-	} `json:"textDocument"`
-}
-
-type changeParams struct {
-	TextDocument struct {
-		URI     string `json:"uri"`
-		Version int    `json:"version"`
-	} `json:"textDocument"`
 	ContentChanges []struct {
 		Text string `json:"text"`
 	} `json:"contentChanges"`
@@ -78,10 +65,9 @@ type codeAction struct {
 }
 
 type completionItem struct {
-	Label         string  `json:"label"`
-	Kind          int     `json:"kind"`
-	Detail        string  `json:"detail,omitempty"`
-	Documentation *markup `json:"documentation,omitempty"`
+	Label  string `json:"label"`
+	Kind   int    `json:"kind"`
+	Detail string `json:"detail,omitempty"`
 }
 
 type markup struct {
@@ -134,7 +120,6 @@ const (
 	severityError   = 1
 	severityWarning = 2
 
-	kindModule   = 2
 	kindVariable = 13 // of a symbol
 	kindFunction = 12 // of a symbol
 

@@ -125,29 +125,8 @@ func (s *server) answer(ctx context.Context, r *message) (result any, err error)
 	case "exit":
 		s.exited = true
 		return nil, s.analyseChanged()
-	case "textDocument/didOpen":
-		var p openParams
-		if err := read(r, &p); err != nil {
-			return nil, err
-		}
-		s.changed[p.TextDocument.URI] = newText(p.TextDocument.URI, p.TextDocument.Version, p.TextDocument.Text)
-		return nil, nil
-	case "textDocument/didChange":
-		var p changeParams
-		if err := read(r, &p); err != nil || len(p.ContentChanges) == 0 {
-			return nil, err
-		}
-		last := p.ContentChanges[len(p.ContentChanges)-1].Text
-		s.changed[p.TextDocument.URI] = newText(p.TextDocument.URI, p.TextDocument.Version, last)
-		return nil, nil
-	case "textDocument/didClose":
-		var p place
-		if err := read(r, &p); err != nil {
-			return nil, err
-		}
-		delete(s.files, p.TextDocument.URI)
-		delete(s.changed, p.TextDocument.URI)
-		return nil, s.publish(published{URI: p.TextDocument.URI, Diagnostics: []diagnostic{}})
+	case "textDocument/didOpen", "textDocument/didChange", "textDocument/didClose":
+		return nil, s.syncDocument(r)
 	}
 	ask, known := questions()[r.Method]
 	if !known {
@@ -166,6 +145,25 @@ func (s *server) answer(ctx context.Context, r *message) (result any, err error)
 	}
 	result, err = ask(ctx, a, &p)
 	return result, cmp.Or(ctx.Err(), err)
+}
+
+// syncDocument opens, changes or closes a file.
+func (s *server) syncDocument(r *message) error {
+	var p place
+	if err := read(r, &p); err != nil {
+		return err
+	}
+	switch doc, n := p.TextDocument, len(p.ContentChanges); {
+	case r.Method == "textDocument/didClose":
+		delete(s.files, doc.URI)
+		delete(s.changed, doc.URI)
+		return s.publish(published{URI: doc.URI, Diagnostics: []diagnostic{}})
+	case r.Method == "textDocument/didOpen":
+		s.changed[doc.URI] = newText(doc.URI, doc.Version, doc.Text)
+	case n > 0:
+		s.changed[doc.URI] = newText(doc.URI, doc.Version, p.ContentChanges[n-1].Text)
+	}
+	return nil
 }
 
 // knowsCommands tells whether an editor has the commands behind the code lenses. Its options are its own: what is no option of dlock's

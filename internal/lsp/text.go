@@ -39,14 +39,8 @@ func (t *text) at(p dsl.Pos) position {
 	if p.Line == 1 && strings.HasPrefix(line, lineend.BOM) {
 		p.Col++ // the language does not count it, the protocol does
 	}
-	units := 0
-	for i, r := range []rune(line) {
-		if i >= p.Col-1 {
-			break
-		}
-		units += max(utf16.RuneLen(r), 1)
-	}
-	return position{max(p.Line-1, 0), units}
+	runes := []rune(line)
+	return position{max(p.Line-1, 0), units(string(runes[:min(max(p.Col-1, 0), len(runes))]))}
 }
 
 func (t *text) span(s dsl.Span) span {

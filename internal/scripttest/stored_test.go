@@ -23,7 +23,7 @@ func stored(t *testing.T, release, name string) files {
 
 func results(tb testing.TB, name string) *study.File {
 	tb.Helper()
-	st, ds := prepare(compile.Parse(name, []byte(read(tb, "testdata", name+".dlk"))))
+	st, ds := study.Prepare(compile.Parse(name, []byte(read(tb, "testdata", name+".dlk"))))
 	if st == nil {
 		tb.Fatal(ds)
 	}

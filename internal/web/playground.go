@@ -2,10 +2,9 @@ package web
 
 import (
 	"bytes"
-	"embed"
+	"cmp"
 	"fmt"
 	"io"
-	"io/fs"
 	"path"
 	"slices"
 	"strings"
@@ -13,14 +12,11 @@ import (
 
 	"dlock/dsl"
 	"dlock/internal/report/picture"
-	"dlock/scenarios"
+	"dlock/internal/share/examples"
 )
 
 //go:generate npm --prefix playground/libraries ci --prefer-offline --no-audit --no-fund --ignore-scripts --loglevel=error
 //go:generate node playground/libraries/build.js
-
-//go:embed playground/*.js playground/*.css playground/*.html
-var playground embed.FS
 
 // The playground's modules, each behind those that it imports.
 var playgroundModules = []string{"editor.js", "engine.js", "sharing.js", "search.js", "dialogs.js", "play.js"}
@@ -82,7 +78,7 @@ func (p *Playground) page(further ...string) (head, rest string, err error) {
 `, runs, hash(style), p.Nonce, reach)
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "<style>%s</style>\n<body class=\"play\">\n%s<script type=\"application/json\" id=\"data\">", style, played("play.html"))
-	err = data(&b, map[string]any{"examples": examples(), "vocabulary": dsl.Vocabulary(), "nonce": p.Nonce, "file": p.Open, "answer": p.Answer})
+	err = data(&b, map[string]any{"examples": lessons(), "vocabulary": dsl.Vocabulary(), "nonce": p.Nonce, "file": p.Open, "answer": p.Answer})
 	if err != nil {
 		return "", "", err
 	}
@@ -97,15 +93,11 @@ func (p *Playground) page(further ...string) (head, rest string, err error) {
 }
 
 func played(name string) string {
-	b, err := playground.ReadFile("playground/" + name)
-	if err != nil {
-		panic(err) // the build embeds it
-	}
-	return string(b)
+	return asset("playground/" + name)
 }
 
 // First is the lesson that a playground begins with.
-func First() Text { return examples()[0].Files[0].Text }
+func First() Text { return lessons()[0].Files[0].Text }
 
 // lessonGroup is a list of examples under one heading.
 type lessonGroup struct {
@@ -127,28 +119,22 @@ func order(e lesson) int {
 	return 1
 }
 
-// examples lists the schedules that dlock brings along.
-var examples = sync.OnceValue(func() []lessonGroup {
+// lessons lists the schedules that dlock brings along.
+var lessons = sync.OnceValue(func() []lessonGroup {
 	groups := []lessonGroup{{Name: "Lessons"}, {Name: "A lesson in parts"}, {Name: "Infamous schedules"}, {Name: "Every schedule of a kind"}}
 	folders := []string{".", "lesson", "incidents", "explore"}
-	for i, folder := range folders {
-		files, err := fs.Glob(scenarios.Files, path.Join(folder, "*.dlk"))
-		if err != nil {
-			panic(err) // the pattern is a good one
-		}
-		for _, name := range files {
-			text, err := scenarios.Files.ReadFile(name)
-			if err != nil {
-				panic(err) // the build embeds it
-			}
-			e := lesson{Text: Text{name, string(text)}}
-			if s, _ := dsl.Parse(name, text); s != nil {
+	for _, example := range examples.All() {
+		if i := slices.Index(folders, path.Dir(example.Name)); i >= 0 {
+			e := lesson{Text: Text{example.Name + ".dlk", string(example.Text)}}
+			if s, _ := dsl.Parse(e.Name, example.Text); s != nil {
 				about, _, _ := strings.Cut(s.About, "\n\n")
 				e.Title, e.About = s.Title, strings.Join(strings.Fields(about), " ")
 			}
 			groups[i].Files = append(groups[i].Files, e)
 		}
 	}
-	slices.SortStableFunc(groups[0].Files, func(a, b lesson) int { return order(a) - order(b) })
+	for _, g := range groups {
+		slices.SortFunc(g.Files, func(a, b lesson) int { return cmp.Or(order(a)-order(b), strings.Compare(a.Name, b.Name)) })
+	}
 	return groups
 })

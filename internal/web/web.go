@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-//go:embed *.js *.css
+//go:embed *.js *.css playground/*.js playground/*.css playground/*.html
 var assets embed.FS
 
 // The viewer's modules, each behind those that it imports.

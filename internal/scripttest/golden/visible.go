@@ -3,27 +3,21 @@ package golden
 import (
 	"strconv"
 	"strings"
+	"unicode/utf8"
 )
 
 // colourName gives the name of an SGR code, or the code where it has none.
 func colourName(code string) string {
 	names := [...]string{"black", "red", "green", "yellow", "blue", "magenta", "cyan", "white"}
+	styles := map[int]string{1: "bold", 2: "faint", 3: "italic", 4: "underline", 7: "reverse"}
 	n, err := strconv.Atoi(code)
 	switch {
 	case code == "", err == nil && (n == 0 || n >= 22 && n <= 29 || n == 39 || n == 49):
 		return "/"
 	case err != nil:
 		return code
-	case n == 1:
-		return "bold"
-	case n == 2:
-		return "faint"
-	case n == 3:
-		return "italic"
-	case n == 4:
-		return "underline"
-	case n == 7:
-		return "reverse"
+	case styles[n] != "":
+		return styles[n]
 	case n >= 30 && n <= 37:
 		return names[n-30]
 	case n >= 40 && n <= 47:
@@ -45,18 +39,18 @@ func plain(text string) string { return rewrite(text, func(string) string { retu
 func spelled(text string) string {
 	lines := strings.Split(text, "\n")
 	for i, l := range lines {
-		q := strconv.Quote(l)
-		lines[i] = q[1 : len(q)-1]
+		lines[i] = escaped(l)
 	}
 	return strings.Join(lines, "\n")
 }
 
+func escaped(text string) string {
+	q := strconv.Quote(text)
+	return q[1 : len(q)-1]
+}
+
 func rewrite(text string, sgr func(params string) string) string {
-	clean := true
-	for i := 0; i < len(text) && clean; i++ {
-		clean = text[i] >= ' ' && text[i] < 0x7f || text[i] == '\n'
-	}
-	if clean {
+	if !strings.ContainsFunc(text, func(r rune) bool { return r < ' ' && r != '\n' || r >= 0x7f }) {
 		return text
 	}
 	var b strings.Builder
@@ -72,19 +66,11 @@ func rewrite(text string, sgr func(params string) string) string {
 				continue
 			}
 		}
-		r := []rune(text[i:min(len(text), i+4)])[0]
-		size := len(string(r))
-		switch {
-		case r == '\n':
-			b.WriteByte('\n')
-		case r == '\uFFFD' && !strings.HasPrefix(text[i:], "\uFFFD"):
-			size = 1
-			b.WriteString(`\x` + strconv.FormatInt(int64(text[i])|0x100, 16)[1:])
-		case strconv.IsPrint(r):
+		r, size := utf8.DecodeRuneInString(text[i:])
+		if r == '\n' || r != utf8.RuneError && strconv.IsPrint(r) {
 			b.WriteRune(r)
-		default:
-			q := strconv.QuoteRune(r)
-			b.WriteString(q[1 : len(q)-1])
+		} else {
+			b.WriteString(escaped(text[i : i+size]))
 		}
 		i += size
 	}
