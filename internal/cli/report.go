@@ -112,7 +112,7 @@ func (a *app) simulateFiles(ctx context.Context, found []input, over []compile.O
 			continue
 		}
 		maps := a.full || len(s.script.Blocks) > 0 && selection.Names(s.script, dsl.RunBlock) == nil // without a run, the page would be empty
-		file, err := a.studyWith(ctx, s, over, study.Options{RunsOnly: !maps, Samples: maps, Decide: true})
+		file, err := a.studyWith(ctx, s, over, study.Options{RunsOnly: !maps, Samples: maps, Decide: true, Remedies: a.full})
 		if err != nil {
 			return err
 		}

@@ -82,7 +82,7 @@ func (a *app) run(ctx context.Context, found []input, over []compile.Override, r
 			continue
 		}
 		a.flush() // an interrupt must not lose the files before this one
-		file, err := a.study(ctx, s, over, selection.Only(run))
+		file, err := a.studyWith(ctx, s, over, study.Options{Runs: selection.Only(run), RunsOnly: true, Remedies: a.full && p.format != "json"})
 		if err != nil {
 			if ctx.Err() != nil && file != nil && len(file.Items) > 0 {
 				p.add(file)

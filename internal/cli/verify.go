@@ -107,7 +107,7 @@ func (a *app) runEnclosed(ctx context.Context, e *enclosure.Enclosure, limit int
 	if e.Run != "" && selection.Block(s.script, e.Run) == nil {
 		return nil, selection.Unknown(e.Run, selection.Names(s.script))
 	}
-	file, err := a.studyWith(ctx, s, over, study.Options{Runs: selection.Only(e.Run), RunsOnly: true, MaxWork: limit})
+	file, err := a.studyWith(ctx, s, over, study.Options{Runs: selection.Only(e.Run), RunsOnly: true, MaxWork: limit, Remedies: e.Full})
 	if err != nil || file == nil {
 		return nil, cmp.Or(err, faulty)
 	}

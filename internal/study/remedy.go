@@ -28,9 +28,9 @@ func (r Remedy) String() string {
 // reader waits longer for the advice than for all that it is about.
 const maxTriedEvents = 100_000
 
-// Remedies reruns the schedule with each change that addresses the audit's fault, and returns those under which it does no harm. It is
-// computed on demand because only a verdict needs it. A run that is harmless, inconclusive or too long has none.
-func (r *Run) Remedies() []Remedy {
+// FindRemedies reruns the schedule with each change that addresses the audit's fault, and returns those under which it does no harm.
+// A run that is harmless, inconclusive or too long has none.
+func (r *Run) FindRemedies() []Remedy {
 	p := r.Record.Program
 	if r.Real != nil || r.Inconclusive() || len(r.Record.Events) > maxTriedEvents || harmless(&r.Audit.Counts) {
 		return nil

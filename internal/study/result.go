@@ -79,7 +79,8 @@ type Run struct {
 	Audit     *audit.Report
 	Claims    []Claim
 	Questions []Question
-	Real      *Real // nil for a simulation
+	Real      *Real    // nil for a simulation
+	Remedies  []Remedy // only with Options.Remedies
 
 	falseClaims []falseClaim
 }

@@ -38,6 +38,8 @@ type Options struct {
 	RunsOnly bool
 	// Decide asks for the event that decides each claim of a run.
 	Decide bool
+	// Remedies fills in Run.Remedies, which only a full transcript shows. It costs up to three reruns of each harmful run.
+	Remedies bool
 	// Samples has Sweep.Samples filled in, for sweeps that keep their cells.
 	Samples bool
 	// What follows is about explore blocks. Brute walks every member, even where counting would do.
@@ -238,6 +240,9 @@ func (st *Study) Do(ctx context.Context, o Options) (*File, error) {
 			if err != nil {
 				return nil, err
 			}
+			if o.Remedies && it.Run != nil {
+				it.Run.Remedies = it.Run.FindRemedies()
+			}
 			f.Items = append(f.Items, it)
 			continue
 		}
@@ -255,6 +260,9 @@ func (st *Study) Do(ctx context.Context, o Options) (*File, error) {
 		}
 		if o.Decide {
 			decide(p, r)
+		}
+		if o.Remedies {
+			r.Remedies = r.FindRemedies()
 		}
 		rec := r.Record
 		entries += len(rec.Events) + len(rec.Votes) + len(rec.Leases) + len(rec.Promises) + len(rec.Values)

@@ -24,7 +24,7 @@ func (t *Teller) explainAcquire(e *engine.Event, h *Happening) {
 	}
 	switch e.Outcome {
 	case engine.Granted:
-		h.gist = "token " + words.Number(a.Token)
+		h.gist = "token " + t.Counter(a.Token)
 		h.Why = h.gist + ", " + words.Votes(t.HeardYes(a, e.Index), int32(len(t.Votes[e.Index])))
 		if a.Again {
 			h.Why += "; " + t.heldBefore(a) + " held the lock already (reentrant)"

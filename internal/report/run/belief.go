@@ -5,7 +5,6 @@ import (
 
 	"dlock/audit"
 	"dlock/engine"
-	"dlock/internal/report/words"
 	"dlock/internal/trace/facts"
 )
 
@@ -14,9 +13,9 @@ func (t *Teller) news(e *engine.Event) string {
 	a := facts.At(t.Record.Asks, e.Index)
 	if b := t.Begun(e); b != nil && (a == nil || a.Token == 0) {
 		if e.Verb == engine.Renew && t.MovedOthers(e) {
-			return "; it now believes that it holds the lock, with token " + words.Number(b.Token)
+			return "; it now believes that it holds the lock, with token " + t.Counter(b.Token)
 		}
-		return "; it learns that it holds the lock, with token " + words.Number(b.Token)
+		return "; it learns that it holds the lock, with token " + t.Counter(b.Token)
 	}
 	return ""
 }

@@ -138,14 +138,11 @@ func (t *Teller) intrusion() string {
 
 // advice names the remedies that keep the very same schedule from doing harm. Each has been tried.
 func (t *Teller) advice() string {
-	if t.remedies == nil {
-		return ""
-	}
 	fence := ""
 	if t.Settings().Fencing == engine.FencingOff {
 		fence = "fencing on and "
 	}
-	has := func(r study.Remedy) bool { return slices.Contains(t.remedies(), r) }
+	has := func(r study.Remedy) bool { return slices.Contains(t.remedies, r) }
 	var with []string
 	switch {
 	case has(study.FenceAtRead) && has(study.FenceAtGrant):

@@ -15,15 +15,23 @@ func (t *Teller) Happened(e *engine.Event) Happening {
 	h := Happening{From: e.At.Tick, To: e.At.Tick, Outcome: e.Outcome.String(), At: e.At, Event: e, By: t,
 		Line: words.PlaceOf(t.Record.Program, e.Line).Line}
 	h.Who, h.What = t.actor(e, s), t.action(e, s)
-	if t.Real == nil || !t.explainReal(e, s, &h) {
-		t.explainOutcome(e, s, &h)
-	}
+	t.explainEvent(e, s, &h)
 	h.gist = cmp.Or(h.gist, h.Why)
 	h.repeatedWhy, h.Why = h.Why, t.timed(h.Why, e)
-	if heardLater(e) || h.repeatedWhy == "" {
+	if repeatsTimes(e, h.repeatedWhy) {
 		h.repeatedWhy = h.Why
 	}
 	return h
+}
+
+// repeatsTimes reports whether a row of repetitions keeps what timed adds to its reason.
+func repeatsTimes(e *engine.Event, why string) bool { return heardLater(e) || why == "" }
+
+// explainEvent fills in the outcome and the reason of a row.
+func (t *Teller) explainEvent(e *engine.Event, s *engine.Step, h *Happening) {
+	if t.Real == nil || !t.explainReal(e, s, h) {
+		t.explainOutcome(e, s, h)
+	}
 }
 
 // explainOutcome fills in the row of an event that the engine decided.
@@ -99,7 +107,7 @@ func (t *Teller) explain(e *engine.Event, s *engine.Step, h *Happening) {
 	case engine.Read:
 		if r := facts.At(t.Record.Reads, e.Index); r != nil {
 			h.Outcome = words.Value(t.Record.Value(r.Value))
-			h.Why = "version " + words.Number(r.Version)
+			h.Why = "version " + t.Counter(r.Version)
 		}
 	case engine.Append, engine.Write, engine.Do:
 		t.explainWrite(e, s, h)

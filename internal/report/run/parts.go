@@ -58,16 +58,19 @@ func (t *Teller) leaves(e *engine.Event) bool {
 	return lock == engine.None && !t.part.first || lock != engine.None && resource == engine.None && !t.part.speaks
 }
 
-// lockName gives the name of the lock with a blank behind it, where it has one.
+// lockName returns the name of the lock, or "" if it has none.
 func (t *Teller) lockName() string {
 	switch {
 	case t.part != nil:
-		return t.part.lock + " "
+		return t.part.lock
 	case len(t.Record.Program.Locks) == 1:
-		return t.Record.Program.Locks[0].Name + " "
+		return t.Record.Program.Locks[0].Name
 	}
 	return ""
 }
+
+// ofLock puts the name of the lock, if it has one, before a noun.
+func (t *Teller) ofLock(noun string) string { return words.Join([]string{t.lockName(), noun}, " ") }
 
 // together puts the stories of the parts into one order.
 func (t *Teller) together(most int) (lines []Happening, left int) {

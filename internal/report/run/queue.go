@@ -16,11 +16,11 @@ func (t *Teller) queued(e *engine.Event, h *Happening) {
 	case p == nil:
 		h.Why = "too few servers ever have the request"
 	case p.Joined.Tick > e.At.Tick:
-		h.Why = "reaches the queue at " + t.Tick(p.Joined.Tick) + ", as number " + words.Number(number)
+		h.Why = "reaches the queue at " + t.Tick(p.Joined.Tick) + ", as number " + t.Counter(int64(number))
 	case p.Ended == engine.PlacePassed && !e.At.Before(p.End):
 		h.Why = "the lock passes to it at once, and it has not heard of that"
 	default:
-		h.Outcome, h.Why = "waits", "number "+words.Number(number)+" in the queue"
+		h.Outcome, h.Why = "waits", "number "+t.Counter(int64(number))+" in the queue"
 	}
 }
 
@@ -58,23 +58,23 @@ func (t *Teller) refusedHere(index int32) bool {
 
 // placeEnds gives a line for every place whose turn came for nothing, or which its client still counts on when its session is over.
 func (t *Teller) placeEnds() []ending {
-	if t.part != nil && !t.part.speaks {
+	if !t.speaks() {
 		return nil
 	}
 	var ends []ending
 	for i := range t.Record.Places {
 		p := &t.Record.Places[i]
-		var why string
+		var why func(*Teller) string
 		switch a := &t.Record.Attempts[p.Attempt]; {
 		case p.Ended == engine.PlaceLost:
-			why = "its turn came at " + t.Tick(p.Turn.Tick) + ", and it did not take it"
+			why = func(t *Teller) string { return "its turn came at " + t.Tick(p.Turn.Tick) + ", and it did not take it" }
 		case p.Ended == engine.PlaceOver && (a.GaveUp || p.End.Before(a.Decided)):
-			why = t.theSession(a.Session, p.Client) + " is over"
+			why = func(t *Teller) string { return t.theSession(a.Session, p.Client) + " is over" }
 		default:
 			continue
 		}
-		h := Happening{From: p.End.Tick, To: p.End.Tick, Who: t.Client(p.Client), What: t.lockName() + "place in the queue", Outcome: "lost",
-			Why: why, At: p.End, place: -1}
+		h := Happening{From: p.End.Tick, To: p.End.Tick, Who: t.Client(p.Client), What: t.ofLock("place in the queue"), Outcome: "lost",
+			Why: why(t), reason: why, By: t, At: p.End, place: -1}
 		ends = append(ends, ending{p.End, true, h})
 	}
 	return ends
@@ -94,7 +94,7 @@ func inTime(ends, more []ending) []ending {
 
 // deadTurns says for how long the lock was free because the turns of waiters came that did not take them.
 func (t *Teller) deadTurns() string {
-	if t.part != nil && !t.part.speaks {
+	if !t.speaks() {
 		return ""
 	}
 	var late []int32 // clients

@@ -23,7 +23,7 @@ func (t *Teller) token(n int64) string {
 	if !t.HasTokens() {
 		return ""
 	}
-	return "token " + words.Number(n)
+	return "token " + t.Counter(n)
 }
 
 // Unjudged returns the laws that are neither known to be broken nor known to hold, gravest first.

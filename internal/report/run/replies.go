@@ -36,7 +36,7 @@ func (t *Teller) explainAsk(e *engine.Event, h *Happening) {
 	case engine.Renewed:
 		h.Why = "on " + part
 		if a.Token > 0 {
-			h.Why += ", with the new token " + words.Number(a.Token)
+			h.Why += ", with the new token " + t.Counter(a.Token)
 		}
 		h.Why += t.news(e)
 	case engine.Lost:

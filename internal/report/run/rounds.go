@@ -1,15 +1,11 @@
 package run
 
 import (
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
-	"sync"
 
 	"dlock/engine"
 	"dlock/internal/report/words"
-	"dlock/internal/source/duration"
 )
 
 const (
@@ -19,51 +15,43 @@ const (
 	fewRounds = 4
 )
 
-// lineForm is a line of a transcript apart from its ticks and tokens, which may grow from round to round.
+// lineForm is a row whose reason is a template with arguments: the times and counters, which may grow from round to round.
 type lineForm struct {
-	text    string
-	numbers []int64
+	*Happening
+	template string
+	numbers  []int64 // From, To and the arguments; nil until load
 }
 
-func formOf(h *Happening) lineForm {
-	var b strings.Builder
-	f := lineForm{numbers: []int64{int64(h.From), int64(h.To)}}
-	b.WriteString(h.Who + "\n" + h.What + "\n" + h.Outcome + "\n")
-	quoted, word := false, false
-	for why := h.Why; why != ""; {
-		number, n, err := leadingNumber(why)
-		if err == nil && !quoted && !word {
-			f.numbers = append(f.numbers, number)
-			b.WriteByte(0)
-		} else {
-			n = max(n, 1)
-			b.WriteString(why[:n])
-		}
-		last := why[n-1]
-		if last == '"' {
-			quoted = !quoted
-		}
-		word = last == '_' || 'a' <= last && last <= 'z' || 'A' <= last && last <= 'Z'
-		why = why[n:]
+// load computes the template. Most rows never need one, since they differ from their neighbours in other columns.
+func (f *lineForm) load() {
+	if f.numbers != nil {
+		return
 	}
-	f.text = b.String()
-	return f
+	f.template, f.numbers = f.Why, []int64{int64(f.From), int64(f.To)}
+	if f.By == nil {
+		return
+	}
+	t := *f.By
+	t.Unit = t.Template(&f.numbers)
+	if f.Event == nil {
+		f.template = f.reason(&t)
+		return
+	}
+	var h Happening
+	t.explainEvent(f.Event, t.Step(f.Event.Step), &h)
+	if f.template = h.Why; f.Why != f.repeatedWhy || repeatsTimes(f.Event, h.Why) {
+		f.template = t.timed(h.Why, f.Event)
+	}
 }
 
-var leadingDuration = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^(\d+(\.\d+)?(ms|s|m|h))+`) })
-
-// leadingNumber parses the integer or the duration at the start of s, and returns its length in bytes too.
-func leadingNumber(s string) (number int64, n int, err error) {
-	n = len(s) - len(strings.TrimLeft(s, "0123456789"))
-	if n == 0 {
-		return 0, 0, strconv.ErrSyntax
+// matches reports whether two rows differ at most in their numbers.
+func (f *lineForm) matches(g *lineForm) bool {
+	if f.Who != g.Who || f.What != g.What || f.Outcome != g.Outcome {
+		return false
 	}
-	if text := leadingDuration().FindString(s); text != "" {
-		ms, _, err := duration.Parse(text)
-		return ms, len(text), err
-	}
-	number, err = strconv.ParseInt(s[:n], 10, 64)
-	return number, n, err
+	f.load()
+	g.load()
+	return f.template == g.template && len(f.numbers) == len(g.numbers)
 }
 
 // follows tells whether the round before a place comes again there, each number as much higher as the time before. The rounds before
@@ -74,7 +62,7 @@ func follows(forms []lineForm, at, length int) bool {
 	}
 	for i := at; i < at+length; i++ {
 		now, before := &forms[i], &forms[i-length]
-		if now.text != before.text || now.numbers[0]-before.numbers[0] != forms[at].numbers[0]-forms[at-length].numbers[0] {
+		if now.From-before.From != forms[at].From-forms[at-length].From || !now.matches(before) {
 			return false
 		}
 		for k := range now.numbers {
@@ -90,7 +78,7 @@ func follows(forms []lineForm, at, length int) bool {
 func (t *Teller) inRounds(lines []Happening) []Happening {
 	forms := make([]lineForm, len(lines))
 	for i := range lines {
-		forms[i] = formOf(&lines[i])
+		forms[i].Happening = &lines[i]
 	}
 	var out []Happening
 	for at := 0; at < len(lines); {

@@ -2,6 +2,7 @@ package run
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -41,7 +42,11 @@ func TestRounds(t *testing.T) {
 	} {
 		var lines []Happening
 		for i, word := range strings.Fields(told) {
-			lines = append(lines, Happening{From: engine.Tick(i), To: engine.Tick(i), Who: word[:1], Why: word[1:]})
+			h := Happening{From: engine.Tick(i), To: engine.Tick(i), Who: word[:1], Why: word[1:]}
+			if n, err := strconv.ParseInt(h.Why, 10, 64); err == nil {
+				h.By, h.reason = new(Teller), func(t *Teller) string { return t.Counter(n) }
+			}
+			lines = append(lines, h)
 		}
 		var got []string
 		for _, h := range new(Teller).inRounds(lines) {

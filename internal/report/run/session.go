@@ -20,8 +20,8 @@ func (t *Teller) sessionName(session, client int32) string {
 
 // theSession names a session where a client asks about it or in it.
 func (t *Teller) theSession(session, client int32) string {
-	if name := t.sessionName(session, client); name != "session" {
-		return name
+	if t.Record.Program.Sessions[session-1] != client {
+		return t.sessionName(session, client)
 	}
 	return "its session"
 }

@@ -29,6 +29,8 @@ type Happening struct {
 	repeatedWhy string
 	// gist is the main reason in Why, for Brief.
 	gist string
+	// reason renders Why again. It is set in a row without an event whose reason has a time that varies.
+	reason func(*Teller) string
 }
 
 // maxBrief is how many columns a reason may take beside a line of source.
@@ -145,7 +147,7 @@ type ending struct {
 
 // leaseEnds gives a line for every client's leases that end at a moment by running out or by somebody else's doing.
 func (t *Teller) leaseEnds() []ending {
-	if t.part != nil && !t.part.speaks {
+	if !t.speaks() {
 		return nil
 	}
 	type group struct {
@@ -184,7 +186,7 @@ func (t *Teller) leaseEnds() []ending {
 			g.servers, g.at = append(g.servers, groups[i].servers...), groups[i].at
 		}
 		slices.Sort(g.servers)
-		h := Happening{From: g.at.Tick, To: g.at.Tick, Who: words.ServerList(g.servers), What: t.lockName() + "lease of " + t.Client(g.client), At: g.at, place: -1}
+		h := Happening{From: g.at.Tick, To: g.at.Tick, Who: words.ServerList(g.servers), What: t.ofLock("lease of " + t.Client(g.client)), At: g.at, place: -1}
 		switch g.ended {
 		case engine.RanOut:
 			h.Outcome = "runs out"
@@ -192,7 +194,8 @@ func (t *Teller) leaseEnds() []ending {
 				h.Why = cmp.Or(t.untended(facts.Upkeep{Client: g.client}, "watchdog stopped", g.at, unattended), t.unaware(g.client, g.at))
 			}
 		case engine.ByTakeover:
-			h.Outcome, h.Why = "taken", cmp.Or(t.Watched(g.servers, g.at), "the asker judges that it is over")
+			h.reason = func(t *Teller) string { return cmp.Or(t.Watched(g.servers, g.at), "the asker judges that it is over") }
+			h.Outcome, h.Why, h.By = "taken", h.reason(t), t
 		case engine.BySteal:
 			h.Outcome, h.Why = "stolen", "although it lived"
 		case engine.ByOther:

@@ -1,8 +1,6 @@
 package run
 
 import (
-	"sync"
-
 	"dlock/engine"
 	"dlock/internal/report/words"
 	"dlock/internal/study"
@@ -39,16 +37,15 @@ func (t *Teller) untended(of facts.Upkeep, renewals string, m engine.Moment, una
 type Teller struct {
 	*facts.Trace
 	words.Unit
-	Real   *study.Real // nil for a simulation
-	parts  []*Teller   // for each resource, where there are several
-	part   *part       // of one of these
-	cutoff string
-	// remedies is supplied by the study; it is nil in the teller of a part.
-	remedies func() []study.Remedy
+	Real     *study.Real // nil for a simulation
+	parts    []*Teller   // for each resource, where there are several
+	part     *part       // of one of these
+	cutoff   string
+	remedies []study.Remedy
 }
 
 // Tell gives the teller of a run.
 func Tell(r *study.Run) *Teller {
 	return &Teller{Trace: facts.New(r.Record, r.Audit), Unit: words.UnitOf(r.Record.Program), Real: r.Real, parts: tellParts(r),
-		cutoff: Cutoff(r.Cutoff, r.Record.Program.Clients, words.UnitOf(r.Record.Program)), remedies: sync.OnceValue(r.Remedies)}
+		cutoff: Cutoff(r.Cutoff, r.Record.Program.Clients, words.UnitOf(r.Record.Program)), remedies: r.Remedies}
 }

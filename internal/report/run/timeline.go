@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -58,10 +59,7 @@ func (t *Teller) draw(p *page.Page, o words.Options) {
 	if len(rows) == 0 {
 		return
 	}
-	lock := "the lock"
-	if name := t.lockName(); name != "" {
-		lock = strings.TrimSpace(name)
-	}
+	lock := cmp.Or(t.lockName(), "the lock")
 	title, rest := "Who holds "+lock+", and who believes that it does", "; --full lists their leases"
 	if t.Real != nil {
 		title, rest = "Who believes that it holds "+lock, ""

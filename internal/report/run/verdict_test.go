@@ -17,6 +17,7 @@ func told(t *testing.T, source string) string {
 	t.Helper()
 	var out []string
 	for _, it := range reporttest.Studied(t, source).Items {
+		it.Run.Remedies = it.Run.FindRemedies()
 		out = append(out, Tell(it.Run).account())
 	}
 	return strings.Join(out, "\n")
@@ -317,6 +318,7 @@ func TestVerdictsAreTrue(t *testing.T) {
 		p := randprog.New(seed, f)
 		rec := engine.Run(p)
 		r := &study.Run{Record: rec, Audit: audit.Judge(rec)}
+		r.Remedies = r.FindRemedies()
 		v := Tell(r).account()
 		n := &r.Audit.Counts
 		rerun := func(change func(p *engine.Program)) *[audit.NumLaws]int64 {
@@ -494,6 +496,7 @@ at 13  D write "d"
 `, "(D's grant at 13 has token 1", "(B's grant"},
 	} {
 		r := reporttest.Studied(t, c.source).Items[0].Run
+		r.Remedies = r.FindRemedies()
 		for kind, got := range map[string]string{"verdict": Tell(r).Verdict(), "account": Tell(r).account()} {
 			if !strings.Contains(got, c.want) {
 				t.Errorf("%s, %s: no %q in\n%s", name, kind, c.want, got)

@@ -1,8 +1,6 @@
 package run
 
 import (
-	"strings"
-
 	"dlock/dsl"
 	"dlock/engine"
 	"dlock/internal/report/page"
@@ -21,16 +19,16 @@ func (t *Teller) explainWrite(e *engine.Event, s *engine.Step, h *Happening) {
 		return
 	}
 	h.Outcome, h.Tone = t.verdictWord(e.Index), t.WriteTone(e.Index)
-	h.Why = strings.TrimPrefix(t.writeReason(e.Index, w, s), "; ") // without a token, the first clause is empty
+	h.Why = t.writeReason(e.Index, w, s)
 	if w.Accepted {
 		h.gist = t.token(w.Token)
 	} else if w.Reason == engine.ReasonStale {
-		h.gist = lowerToken(w)
+		h.gist = t.lowerToken(w)
 	}
 }
 
-func lowerToken(w *engine.WriteOp) string {
-	return "token " + words.Number(w.Token) + " is lower than " + words.Number(w.Highest)
+func (t *Teller) lowerToken(w *engine.WriteOp) string {
+	return "token " + t.Counter(w.Token) + " is lower than " + t.Counter(w.Highest)
 }
 
 // verdictWord is the one word that a fenced run and an unfenced run differ by.
@@ -68,52 +66,42 @@ func (t *Teller) writeReason(index int32, w *engine.WriteOp, s *engine.Step) str
 	if !w.Accepted {
 		return t.rejection(index, w, s)
 	}
-	why := t.token(w.Token)
-	b := t.Writers[index]
+	b, clauses := t.Writers[index], []string{t.token(w.Token)}
 	if b.Stale != nil {
-		why += ", although token " + words.Number(b.Stale.Applied) + " was applied"
-		if by := facts.At(t.Record.Writes, b.Stale.By); by != nil {
-			why += " at " + t.Tick(by.Applied.Tick)
-		}
-		why += ": a stale write"
+		clauses[0] += ", although token " + t.Counter(b.Stale.Applied) + " was applied at " + t.Tick(t.Record.Writes[b.Stale.By].Applied.Tick) + ": a stale write"
 	}
 	if b.Again != nil {
-		why += "; " + t.before(b.Again)
+		clauses = append(clauses, t.before(b.Again))
 	}
-	if n := len(b.Lost); b.Stale != nil {
-		return why
-	} else if n > 0 {
-		why += "; "
-		if lost := facts.At(t.Record.Writes, b.Lost[0].Index); lost != nil {
-			why += t.Client(lost.Client) + "'s write of " + t.Tick(lost.Applied.Tick)
-			if t.IsLeft(b.Lost[0].Index) {
-				why += " vanishes"
-			} else {
-				why += " is lost"
-			}
+	switch {
+	case b.Stale != nil:
+	case len(b.Lost) > 0:
+		lost, fate := &t.Record.Writes[b.Lost[0].Index], " is lost"
+		if t.IsLeft(b.Lost[0].Index) {
+			fate = " vanishes"
 		}
-		if n > 1 {
-			why += " with " + words.Count(n-1, "more write")
+		if n := len(b.Lost); n > 1 {
+			fate += " with " + words.Count(n-1, "more write")
 		}
-	} else if w.Verb == engine.Append {
-		why += "; the value is now " + words.Value(t.Record.Value(w.Value))
-	}
-	if b.Unlocked != nil && len(b.Lost) == 0 && t.Shares(w.Client, w.Applied.Tick) {
-		why += "; " + t.Client(w.Client) + " only shares the lock"
-	} else if b.Unlocked != nil && len(b.Lost) == 0 {
-		why += "; " + t.Client(w.Client) + " does not hold the lock"
-		if hold := t.lostHold(w.Client, w.Applied.Tick, w.Token); hold != "" {
-			why += ": " + hold
+		clauses = append(clauses, t.Client(lost.Client)+"'s write of "+t.Tick(lost.Applied.Tick)+fate)
+	default:
+		if w.Verb == engine.Append {
+			clauses = append(clauses, "the value is now "+words.Value(t.Record.Value(w.Value)))
+		}
+		if b.Unlocked != nil && t.Shares(w.Client, w.Applied.Tick) {
+			clauses = append(clauses, t.Client(w.Client)+" only shares the lock")
+		} else if b.Unlocked != nil {
+			clauses = append(clauses, t.Client(w.Client)+" does not hold the lock"+words.Prefixed(": ", t.lostHold(w.Client, w.Applied.Tick, w.Token)))
 		}
 	}
-	return why
+	return words.Join(clauses, "; ")
 }
 
 func (t *Teller) rejection(index int32, w *engine.WriteOp, s *engine.Step) string {
 	token := t.token(w.Token)
 	switch w.Reason {
 	case engine.ReasonStale:
-		why := lowerToken(w) + ", "
+		why := t.lowerToken(w) + ", "
 		if at, ok := t.Applied(index, w.Highest); ok {
 			why += "applied at " + t.Tick(at)
 		} else {
@@ -126,7 +114,7 @@ func (t *Teller) rejection(index int32, w *engine.WriteOp, s *engine.Step) strin
 	case engine.ReasonStrict:
 		return token + " was already used by an accepted write (fencing strict)"
 	case engine.ReasonVersion:
-		return "the value has changed since version " + words.Number(w.Base) + ", which " + t.Client(w.Client) + " computed from"
+		return "the value has changed since version " + t.Counter(w.Base) + ", which " + t.Client(w.Client) + " computed from"
 	case engine.ReasonLock:
 		return "the resource asks the lock, and " + t.Client(w.Client) + " does not hold it"
 	case engine.ReasonOnce:

@@ -32,7 +32,7 @@ func Head(f *study.File) File {
 	out := File{Dlock: JsonVersion, Runs: []any{}}
 	if s := f.Script; s != nil {
 		out.File, out.Scenario, out.About = s.File, s.Title, s.About
-		out.Unit = Unit{s.Millis}.Symbol()
+		out.Unit = Unit{Millis: s.Millis}.Symbol()
 	}
 	if len(f.Diagnostics) > 0 {
 		out.Diagnostics = DiagnosticsJSON(f.Diagnostics)

@@ -6,15 +6,33 @@ import (
 )
 
 // Unit formats times: as bare ticks or, for a file with units, as durations.
-type Unit struct{ Millis bool }
+type Unit struct {
+	Millis bool
+	args   *[]int64 // see Template
+}
+
+// Template returns a unit that writes a placeholder for each time and counter, and appends its value to args.
+func (u Unit) Template(args *[]int64) Unit { return Unit{u.Millis, args} }
+
+// Counter formats a number that grows during a run: a token, a version or a position in a queue.
+func (u Unit) Counter(n int64) string {
+	if u.args == nil {
+		return Number(n)
+	}
+	*u.args = append(*u.args, n)
+	return "\x00"
+}
 
 // UnitOf returns the unit of a program's times.
-func UnitOf(p *engine.Program) Unit { return Unit{p.Millis} }
+func UnitOf(p *engine.Program) Unit { return Unit{Millis: p.Millis} }
 
 // Tick formats a time as a schedule writes it, or "never".
 func (u Unit) Tick(t engine.Tick) string {
 	if t == engine.Forever {
 		return "never"
+	}
+	if u.args != nil {
+		return u.Counter(int64(t))
 	}
 	return duration.Format(t, u.Millis)
 }
@@ -56,7 +74,7 @@ func (u Unit) TimeWord() string { return u.Either("tick", "time") }
 func (u Unit) Symbol() string { return u.Either("", "ms") }
 
 // UnitNamed is the inverse of Symbol.
-func UnitNamed(symbol string) Unit { return Unit{symbol != ""} }
+func UnitNamed(symbol string) Unit { return Unit{Millis: symbol != ""} }
 
 // Either picks the wording for a file in ticks or that for a file with units.
 func (u Unit) Either(ticks, units string) string {

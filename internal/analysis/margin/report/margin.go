@@ -321,7 +321,7 @@ func knob(u words.Unit, f *margin.Flip) string {
 // part names a number of a line as the line does: "A's append at", "A's acquire ttl".
 func part(k *margin.Knob) string {
 	p := &k.Place
-	who := deeds(k)
+	who := deeds(k, string(p.Step.Verb))
 	switch p.Kind {
 	case numbers.Offset:
 		return who + " at"
@@ -330,14 +330,13 @@ func part(k *margin.Knob) string {
 	case numbers.To:
 		return who + " repeated to"
 	case numbers.PauseFor, numbers.PauseUntil, numbers.Jump:
-		verb := string(p.Step.Verb)
-		return strings.TrimSuffix(who, verb) + p.Kind.String()
+		return deeds(k, p.Kind.String()) // the name of these kinds includes the verb
 	}
 	return who + " " + p.Kind.String()
 }
 
 // deeds names the steps that have a number: one, the same of several clients, or all those of a use.
-func deeds(k *margin.Knob) string {
+func deeds(k *margin.Knob, verb string) string {
 	one := k.Place.Step
 	clients := slices.ContainsFunc(k.Also, func(s *dsl.Step) bool { return s.Actor.Client != one.Actor.Client })
 	verbs := slices.ContainsFunc(k.Also, func(s *dsl.Step) bool { return s.Verb != one.Verb })
@@ -345,16 +344,15 @@ func deeds(k *margin.Knob) string {
 	case clients && verbs:
 		return "each use"
 	case clients:
-		return "each " + string(one.Verb)
+		return "each " + verb
 	case verbs:
 		return one.Actor.Client + "'s use"
 	}
-	return deed(one)
+	return deed(one, verb)
 }
 
 // deed names a step by who does it and its verb.
-func deed(s *dsl.Step) string {
-	verb := string(s.Verb)
+func deed(s *dsl.Step, verb string) string {
 	switch {
 	case s.Verb == dsl.Cut || s.Verb == dsl.Heal:
 		return "the " + verb + " of " + s.Actor.Client
