@@ -2,6 +2,7 @@ package report
 
 import (
 	"io"
+	"slices"
 	"strings"
 	"testing"
 	"unicode"
@@ -52,7 +53,7 @@ func outputs(f *study.File, o words.Options) map[string]func(w io.Writer) error 
 		}
 	}
 	labels := []string{f.Script.File, f.Script.Title}
-	grid := &matrix.Grid{Columns: labels, Rows: []matrix.Row{{Name: f.Script.File, Cells: []matrix.Cell{{Final: hostile}, {Note: hostile}}}}}
+	grid := &matrix.Grid{Columns: slices.Collect(slices.Chunk(labels, 1)), Rows: []matrix.Row{{Name: f.Script.File, Cells: []matrix.Cell{{Final: hostile}, {Note: hostile}}}}}
 	quiet := o
 	quiet.Quiet = true
 	return map[string]func(w io.Writer) error{

@@ -12,16 +12,7 @@ import (
 // JSON writes files as indented JSON: one object for one file, an array of such objects for any other number. Keys and
 // lists have a fixed order; an end or a tick that never comes is null. It returns the first error of w.
 func JSON(w io.Writer, files []*study.File) error {
-	all := make([]words.File, len(files))
-	for i, f := range files {
-		all[i] = fileJSON(f)
-	}
-	return words.WriteFiles(w, all)
-}
-
-func fileJSON(f *study.File) words.File {
-	out := words.Head(f)
-	for _, item := range f.Items {
+	return words.WriteItems(w, files, func(out *words.File, item study.Item) {
 		switch {
 		case item.Run != nil:
 			out.Runs = append(out.Runs, run.Object(item.Run))
@@ -33,6 +24,5 @@ func fileJSON(f *study.File) words.File {
 		case item.Explore != nil:
 			out.Runs = append(out.Runs, family.ExploreObject(item.Explore, nil))
 		}
-	}
-	return out
+	})
 }

@@ -2,7 +2,6 @@
 package matrix
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -18,7 +17,7 @@ import (
 
 // Grid is a table of scenarios by configurations.
 type Grid struct {
-	Columns []string // the configurations
+	Columns [][]string // the configurations, each a list of NAME=VALUE
 	Rows    []Row
 	// Causes makes another table: where the fault of each scenario lies in its first cell, and which of the other
 	// configurations undo the harm; sorted by the fault.
@@ -68,7 +67,10 @@ func Of(ctx context.Context, scripts []Source, columns [][]compile.Override, cau
 		for _, o := range over {
 			parts = append(parts, o.Name+"="+o.Value)
 		}
-		grid.Columns = append(grid.Columns, cmp.Or(strings.Join(parts, ","), override.AsIs))
+		if len(parts) == 0 {
+			parts = []string{override.AsIs}
+		}
+		grid.Columns = append(grid.Columns, parts)
 	}
 	type rowOf struct {
 		s   Source
@@ -102,7 +104,7 @@ func Of(ctx context.Context, scripts []Source, columns [][]compile.Override, cau
 			var no *noPlaceError
 			switch {
 			case errors.As(err, &no):
-				useless[j] = fmt.Errorf("no schedule takes %s: %w", grid.Columns[j], no)
+				useless[j] = fmt.Errorf("no schedule takes %s: %w", strings.Join(grid.Columns[j], ","), no)
 			case errors.Is(err, context.Canceled) && i > 0:
 				return grid, nil
 			case err != nil:

@@ -84,14 +84,14 @@ func stretches(p *page.Page, e *study.Explore, o words.Options) {
 	b := e.Border
 	p.Section(page.Bold.Say("Border"), page.Say("  where "+b.Axes[0].Name+" changes what is broken"))
 	g := p.Table(b.Axes[0].Name, "", "")
-	says := func(c *study.BorderCell) (always, some []string) {
+	says := func(c *study.BorderCell) (always, some []audit.Law) {
 		for _, l := range words.Gravest() {
 			switch n := c.Broken[l]; {
 			case n == nil:
 			case n.Cmp(c.Members) == 0:
-				always = append(always, l.String())
+				always = append(always, l)
 			default:
-				some = append(some, l.String())
+				some = append(some, l)
 			}
 		}
 		return always, some
@@ -120,13 +120,13 @@ func stretches(p *page.Page, e *study.Explore, o words.Options) {
 			row[1] = page.Dim.Say("no member")
 		case len(always) > 0:
 			row[1] = page.Bad.Say("BROKEN")
-			if len(always) == 1 && always[0] == audit.DoubleBelief.String() {
+			if len(always) == 1 && always[0] == audit.DoubleBelief {
 				row[1] = page.Say("noted") // by itself it does no harm
 			}
-			row[2] = page.Say(strings.Join(always, ", ") + words.Prefixed("; in some orders also ", strings.Join(some, ", ")))
+			row[2] = page.Say(words.LawList(always) + words.Prefixed("; in some orders also ", words.LawList(some)))
 		case len(some) > 0:
 			row[1] = page.Bad.Say("BROKEN in some orders")
-			row[2] = page.Say(strings.Join(some, ", "))
+			row[2] = page.Say(words.LawList(some))
 		}
 		g.Row(row...)
 		i = j

@@ -71,16 +71,8 @@ func QuietExplore(p *page.Page, e *study.Explore, o words.Options) {
 		run.ClaimsIn(p, e.Claims, o, choicesOf(e))
 		return
 	}
-	var parts []string
-	for _, l := range words.Gravest() {
-		if n := e.Broken[l]; n.Sign() > 0 {
-			parts = append(parts, l.String()+" in "+study.Grouped(n))
-		}
-	}
-	said := "no law is broken in any"
-	if len(parts) > 0 {
-		said = words.List(parts, "and")
-	}
+	broken := lawsWhere(words.Gravest(), func(l audit.Law) bool { return e.Broken[l].Sign() > 0 })
+	said := brokenIn(broken, func(l audit.Law) string { return study.Grouped(e.Broken[l]) })
 	p.Para(page.Say(Members(e.Members) + ": " + said + "."))
 	run.ClaimsIn(p, e.Claims, o, choicesOf(e))
 }
@@ -171,18 +163,13 @@ func exploreLaws(p *page.Page, e *study.Explore, signed bool) {
 	for _, k := range exploreKey(e) {
 		g.Row(page.Say(k.Sign), k.Often, page.Say(k.Law), page.Say(k.Says))
 	}
-	var kept []string
-	for _, l := range words.Gravest(e.Beside...) {
-		if e.Broken[l].Sign() == 0 {
-			kept = append(kept, l.String())
-		}
-	}
+	kept := lawsWhere(words.Gravest(e.Beside...), func(l audit.Law) bool { return e.Broken[l].Sign() == 0 })
 	if len(kept) > 0 {
 		word := "ok in all"
 		if e.Stopped != "" {
 			word = "ok so far"
 		}
-		g.Row(page.Say(""), page.Good.Say(word), page.Say(words.Count(len(kept), "law")), page.Say(strings.Join(kept, ", ")))
+		g.Row(page.Say(""), page.Good.Say(word), page.Say(words.Count(len(kept), "law")), page.Say(words.LawList(kept)))
 	}
 	if !signed {
 		g.DropFirst()
@@ -196,23 +183,15 @@ func outcomes(p *page.Page, e *study.Explore) {
 	}
 	p.Section(page.Bold.Say("Outcomes"), page.Say("  the final value and the broken laws, with the smallest member that ends like that"))
 	g := p.Table(">members", "final", "laws broken", "smallest member")
-	for i := range e.Classes {
-		if i == words.MaxRows {
-			break
-		}
+	for i := range min(len(e.Classes), words.MaxRows) {
 		c := &e.Classes[i]
-		var broken []string
-		for _, l := range words.Gravest() {
-			if c.Broken.Has(l) {
-				broken = append(broken, l.String())
-			}
-		}
-		laws := page.Say(strings.Join(broken, ", "))
+		broken := lawsWhere(words.Gravest(), c.Broken.Has)
+		laws := page.Say(words.LawList(broken))
 		switch {
 		case len(broken) == 0:
 			laws = page.Good.Say("none")
-		case slices.ContainsFunc(words.Gravest(), func(l audit.Law) bool { return c.Broken.Has(l) && l.Kind() == audit.Safety }):
-			laws = page.Bad.Say(strings.Join(broken, ", "))
+		case slices.ContainsFunc(broken, func(l audit.Law) bool { return l.Kind() == audit.Safety }):
+			laws = page.Bad.Say(words.LawList(broken))
 		}
 		smallest := words.Blank
 		if c.Witness != nil {

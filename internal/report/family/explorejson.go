@@ -94,12 +94,7 @@ func ExploreObject(e *study.Explore, only []audit.Law) any {
 	}
 	for i := range e.Classes {
 		c := &e.Classes[i]
-		broken := []string{}
-		for _, l := range words.Laws() {
-			if c.Broken.Has(l) {
-				broken = append(broken, l.String())
-			}
-		}
+		broken := words.LawNames(lawsWhere(words.Laws(), c.Broken.Has))
 		out.Classes[i] = jsonClass{Final: words.Plain(c.Final), Broken: broken, Members: c.Members.String(), Choices: page.Object{}}
 		if c.Witness != nil {
 			out.Classes[i].Choices = words.ValuesJSON(c.Witness.Choices)
@@ -147,14 +142,9 @@ func borderJSON(b *study.Border) *jsonBorder {
 // ExploreJSON writes what JSON writes, with only the explore blocks of each file and the witnesses of some laws, or of all
 // that are broken if there are none of them. It returns the first error of w.
 func ExploreJSON(w io.Writer, files []*study.File, only []audit.Law) error {
-	all := make([]words.File, len(files))
-	for i, f := range files {
-		all[i] = words.Head(f)
-		for _, item := range f.Items {
-			if item.Explore != nil {
-				all[i].Runs = append(all[i].Runs, ExploreObject(item.Explore, only))
-			}
+	return words.WriteItems(w, files, func(out *words.File, item study.Item) {
+		if item.Explore != nil {
+			out.Runs = append(out.Runs, ExploreObject(item.Explore, only))
 		}
-	}
-	return words.WriteFiles(w, all)
+	})
 }

@@ -1,6 +1,7 @@
 package family
 
 import (
+	"cmp"
 	"io"
 	"slices"
 	"strings"
@@ -60,23 +61,23 @@ func sweepSize(s *study.Sweep) string {
 // QuietSweep says in a line how often each law is broken.
 func QuietSweep(p *page.Page, s *study.Sweep, o words.Options) {
 	p.Heading(page.Bold.Say(sweepName(s)))
-	p.Para(page.Say(words.Count(s.Cells, "cell") + ": " + brokenIn(s) + "."))
+	p.Para(page.Say(words.Count(s.Cells, "cell") + ": " + brokenIn(brokenLaws(s), func(l audit.Law) string { return words.Number(s.Broken[l]) }) + "."))
 	horizonNote(p, cutCell(s))
 	run.Claims(p, s.Claims, o)
 }
 
-// brokenIn says in how many cells each law is broken.
-func brokenIn(s *study.Sweep) string {
+// brokenIn says in how many cells or members each of the broken laws is broken.
+func brokenIn(broken []audit.Law, count func(audit.Law) string) string {
 	var parts []string
-	for _, l := range words.Gravest() {
-		if n := s.Broken[l]; n > 0 {
-			parts = append(parts, l.String()+" in "+words.Number(n))
-		}
+	for _, l := range broken {
+		parts = append(parts, l.String()+" in "+count(l))
 	}
-	if len(parts) == 0 {
-		return "no law is broken in any"
-	}
-	return words.List(parts, "and")
+	return cmp.Or(words.List(parts, "and"), "no law is broken in any")
+}
+
+// lawsWhere filters laws in place.
+func lawsWhere(laws []audit.Law, keep func(audit.Law) bool) []audit.Law {
+	return slices.DeleteFunc(laws, func(l audit.Law) bool { return !keep(l) })
 }
 
 // SweepPage tells of a sweep: its cells as a table or a map, then its laws and claims.

@@ -10,16 +10,11 @@ import (
 
 // SweepJSON writes what JSON writes, with only the sweeps of each file. It returns the first error of w.
 func SweepJSON(w io.Writer, files []*study.File) error {
-	all := make([]words.File, len(files))
-	for i, f := range files {
-		all[i] = words.Head(f)
-		for _, item := range f.Items {
-			if item.Sweep != nil {
-				all[i].Runs = append(all[i].Runs, SweepObject(item.Sweep))
-			}
+	return words.WriteItems(w, files, func(out *words.File, item study.Item) {
+		if item.Sweep != nil {
+			out.Runs = append(out.Runs, SweepObject(item.Sweep))
 		}
-	}
-	return words.WriteFiles(w, all)
+	})
 }
 
 type jsonSweep struct {

@@ -39,7 +39,7 @@ func (t *Teller) explainAcquire(e *engine.Event, h *Happening) {
 		h.Why = refusal
 		if tr := facts.At(t.Record.Trials, a.Trial); tr != nil && tr.End == engine.TrialHorizon {
 			h.Why += "; it stops asking at the horizon"
-			if tr.End == engine.TrialHorizon && t.Step(e.Step).Wait {
+			if t.Step(e.Step).Wait {
 				h.Why = refusal + "; it still waits at the horizon"
 			}
 		} else if tr != nil && tr.End == engine.TrialUntil {

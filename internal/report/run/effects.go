@@ -40,17 +40,7 @@ func (t *Teller) effects() string {
 	if f := t.First(audit.DoneTwice); f != nil {
 		return t.twice(f)
 	}
-	last, asked := engine.None, false
-	for i := range t.Record.Writes {
-		w := &t.Record.Writes[i]
-		if w.Verb != engine.Do {
-			continue
-		}
-		asked = true
-		if !w.Accepted && w.Applied.Tick != engine.Forever && (last == engine.None || t.Record.Writes[last].Applied.Before(w.Applied)) {
-			last = int32(i)
-		}
-	}
+	last, asked := t.LastRefusedEffect(), facts.Find(t.Record.Writes, func(w *engine.WriteOp) bool { return w.Verb == engine.Do }) != nil
 	said := words.Count(t.Audit.Effects, "effect") + " " + words.Plural(int(min(t.Audit.Effects, 2)), "was", "were") + " carried out, none of them twice."
 	switch {
 	case t.Audit.Effects == 0 && !asked:

@@ -121,7 +121,9 @@ func TestVerdict(t *testing.T) {
 		"deadlock": {forever, []string{"Deadlock: B waits for the lock for ever, from 2 on", "A crashed at 1"}},
 		"lock":     {wiped, []string{"The fault is the lock's", "s1 forgot A's lease when it came up at 3"}},
 	} {
-		got := Tell(c.world.Run("")).account()
+		r := c.world.Run("")
+		r.Remedies = r.FindRemedies()
+		got := Tell(r).account()
 		for _, want := range c.want {
 			if !strings.Contains(got, want) {
 				t.Errorf("%s: no %q in\n%s", name, want, got)

@@ -14,10 +14,6 @@ import (
 // maxExamined is how many pairs of holders, or waits, a verdict looks into. Each costs a pass over the record.
 const maxExamined = 8
 
-func samePair(a, b *audit.Finding) bool {
-	return a != nil && b != nil && (a.Client == b.Client && a.Other == b.Other || a.Client == b.Other && a.Other == b.Client)
-}
-
 // twoHolders says which two clients acted as the holder at once and why, and returns their finding. It prefers the pair that did
 // the harm, then the one that the lock let in.
 func (t *Teller) twoHolders() (best passage, pair *audit.Finding) {
@@ -28,7 +24,7 @@ func (t *Teller) twoHolders() (best passage, pair *audit.Finding) {
 	var pairs []*audit.Finding
 	gravest := cmp.Or(harm, t.LockFailure())
 	for i := range t.Audit.Findings {
-		if f := &t.Audit.Findings[i]; f.Law == audit.DoubleBelief && samePair(f, gravest) {
+		if f := &t.Audit.Findings[i]; f.Law == audit.DoubleBelief && facts.SamePair(f, gravest) {
 			pairs = slices.Insert(pairs, 0, f)
 		} else if f.Law == audit.DoubleBelief && harm == nil {
 			pairs = append(pairs, f)
@@ -81,7 +77,7 @@ func (t *Teller) whyBoth(f *audit.Finding) (why string, expiry bool) {
 		}
 	}
 	for i := range t.Audit.Findings {
-		if o := &t.Audit.Findings[i]; o.Law == audit.DoubleHold && samePair(o, f) && o.T <= f.T && f.T <= o.End {
+		if o := &t.Audit.Findings[i]; o.Law == audit.DoubleHold && facts.SamePair(o, f) && o.T <= f.T && f.T <= o.End {
 			if why := t.ofDoubleHold(o); why != "" {
 				return why, false
 			}

@@ -50,7 +50,7 @@ func (t *Teller) compose(data, fault string) passage {
 	})
 	lock := t.LockFailure()
 	// Whether the sentences about the two holders and about the lock would give the same cause.
-	repeats := t.Audit.Fault == audit.FaultLock && samePair(pair, lock) && lock.T <= pair.T && fault != ""
+	repeats := t.Audit.Fault == audit.FaultLock && facts.SamePair(pair, lock) && lock.T <= pair.T && fault != ""
 	switch harm := t.Harm(); {
 	case harm != nil:
 		if harm.Law != audit.DoneTwice {
@@ -86,12 +86,7 @@ func (t *Teller) hasStep(verbs ...engine.Verb) bool {
 	if t.part != nil {
 		steps, of = t.part.whole.Program.Steps, t.part.Resource
 	}
-	for i := range steps {
-		if steps[i].Of == of && slices.Contains(verbs, steps[i].Verb) {
-			return true
-		}
-	}
-	return false
+	return facts.Find(steps, func(s *engine.Step) bool { return s.Of == of && slices.Contains(verbs, s.Verb) }) != nil
 }
 
 // writesValue reports whether the value is worth mentioning.
@@ -128,7 +123,7 @@ func (t *Teller) uneventful() string {
 // handedOver says how the lock passed between two clients that did one job one after the other.
 func (t *Teller) handedOver(harm, pair *audit.Finding) string {
 	w := facts.At(t.Record.Writes, harm.Index)
-	if w == nil || harm.Law != audit.DoneTwice || harm.Client == harm.Other || samePair(harm, pair) || t.UnlockedWrite(harm.Index) != nil {
+	if w == nil || harm.Law != audit.DoneTwice || harm.Client == harm.Other || facts.SamePair(harm, pair) || t.UnlockedWrite(harm.Index) != nil {
 		return ""
 	}
 	g := t.GrantOf(w)

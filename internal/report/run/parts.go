@@ -82,7 +82,7 @@ func (t *Teller) together(most int) (lines []Happening, left int) {
 		lines = append(lines, e.line)
 	}
 	slices.SortStableFunc(lines, func(x, y Happening) int {
-		return cmp.Or(cmp.Compare(x.At.Tick, y.At.Tick), cmp.Compare(x.At.Seq, y.At.Seq), cmp.Compare(x.place, y.place))
+		return cmp.Or(facts.Order(x.At, y.At), cmp.Compare(x.place, y.place))
 	})
 	return lines, left
 }

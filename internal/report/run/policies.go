@@ -84,10 +84,5 @@ func (t *Teller) closedByCrash(e *engine.Event) bool {
 	if !t.Settings().CrashCloses {
 		return false
 	}
-	for i := range t.Record.Leases {
-		if l := &t.Record.Leases[i]; l.Ended == engine.ByCrash && l.End == e.At {
-			return true
-		}
-	}
-	return false
+	return facts.Find(t.Record.Leases, func(l *engine.Lease) bool { return l.Ended == engine.ByCrash && l.End == e.At }) != nil
 }

@@ -1,7 +1,6 @@
 package run
 
 import (
-	"cmp"
 	"slices"
 
 	"dlock/engine"
@@ -86,9 +85,7 @@ func inTime(ends, more []ending) []ending {
 		return ends
 	}
 	ends = append(ends, more...)
-	slices.SortStableFunc(ends, func(a, b ending) int {
-		return cmp.Or(cmp.Compare(a.at.Tick, b.at.Tick), cmp.Compare(a.at.Seq, b.at.Seq))
-	})
+	slices.SortStableFunc(ends, func(a, b ending) int { return facts.Order(a.at, b.at) })
 	return ends
 }
 

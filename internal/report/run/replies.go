@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -39,20 +40,9 @@ func (t *Teller) explainAsk(e *engine.Event, h *Happening) {
 			h.Why += ", with the new token " + t.Counter(a.Token)
 		}
 		h.Why += t.news(e)
-	case engine.Lost:
-		h.Why = "only " + part + " still had its lease"
-		switch {
-		case unheard:
-			h.Why = "only on " + part
-		case silent != "":
-			h.Why = only + silent
-		case heard == 0:
-			h.Why = "no server has its lease"
-		}
 	case engine.Released:
 		h.Why = "on " + part
-	case engine.Expired:
-		h.Why = t.nothingLeft(e)
+	case engine.Lost, engine.Expired:
 		switch {
 		case unheard:
 			h.Why = "only on " + part
@@ -60,8 +50,11 @@ func (t *Teller) explainAsk(e *engine.Event, h *Happening) {
 			h.Why = only + silent
 		case heard > 0:
 			h.Why = "only " + part + " still had its lease"
+		case e.Outcome == engine.Lost:
+			h.Why = "no server has its lease"
 		default:
-			h.gist, h.Why = h.Why, h.Why+": nothing to give back"
+			h.gist = t.nothingLeft(e)
+			h.Why = h.gist + ": nothing to give back"
 		}
 	case engine.Taken:
 		h.gist = t.takers(e.Index)
@@ -116,20 +109,9 @@ func (t *Teller) takers(ask int32) string {
 
 // nothingLeft says why a client that releases has no lease.
 func (t *Teller) nothingLeft(e *engine.Event) string {
-	mine := facts.Places(t.LeasesBy, e.Client)
-	n, _ := slices.BinarySearchFunc(mine, e.At, func(i int32, m engine.Moment) int {
-		if t.Record.Leases[i].Start.Before(m) {
-			return -1
-		}
-		return 1
-	})
-	l := t.LetInto(e.Client, e.At)
-	switch {
-	case l != nil:
-	case n == 0:
+	l := cmp.Or(t.LetInto(e.Client, e.At), t.LastBegun(facts.Places(t.LeasesBy, e.Client), e.At))
+	if l == nil {
 		return "it has had no lease"
-	default:
-		l = &t.Record.Leases[mine[n-1]]
 	}
 	switch l.Ended {
 	case engine.ByRelease:

@@ -65,3 +65,14 @@ func TestRounds(t *testing.T) {
 		}
 	}
 }
+
+func TestRoundsFoldGrowingTimesTokensAndVersions(t *testing.T) {
+	source := "servers 1\nlock stock\nlock orders\n"
+	for at := 0; at < 60; at += 10 {
+		source += fmt.Sprintf("at %d A acquire stock ttl 5\nat %d A read stock\nat %d A write \"x\" to stock\n", at, at+1, at+2)
+	}
+	got := reporttest.Narrowed(runText(t, reporttest.Studied(t, source), words.Options{}))
+	if want := "the 4 lines above repeat 4 times, every 10 ticks"; !strings.Contains(got, want) {
+		t.Errorf("no %q in\n%s", want, got)
+	}
+}

@@ -70,12 +70,7 @@ func (t *Teller) explainSession(e *engine.Event, h *Happening) {
 
 // endsBelief tells whether an event ends a belief of its client.
 func (t *Teller) endsBelief(e *engine.Event) bool {
-	for i := range t.Record.Beliefs {
-		if b := &t.Record.Beliefs[i]; b.Client == e.Client && b.End == e.At {
-			return true
-		}
-	}
-	return false
+	return facts.Find(t.Record.Beliefs, func(b *engine.Belief) bool { return b.Client == e.Client && b.End == e.At }) != nil
 }
 
 // sessionRuns says how long a session lasts if no keepalive comes.

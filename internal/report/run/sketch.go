@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -165,10 +166,7 @@ func (t *Teller) Lease(l *engine.Lease) string {
 
 // resource adds a lane with the values of a resource.
 func (s *sketch) resource(t *Teller) {
-	lane := picture.Lane{Name: "resource"}
-	if name := t.Resource(); name != "" {
-		lane.Name = name
-	}
+	lane := picture.Lane{Name: cmp.Or(t.Resource(), "resource")}
 	initial := t.Settings().Initial
 	value := picture.Bar{Kind: picture.Value, To: picture.Never, Text: words.Value(initial)}
 	for i := range t.Record.Writes {

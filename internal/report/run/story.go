@@ -174,7 +174,7 @@ func (t *Teller) leaseEnds() []ending {
 		}
 	}
 	slices.SortStableFunc(groups, func(a, b group) int {
-		return cmp.Or(cmp.Compare(a.at.Tick, b.at.Tick), cmp.Compare(a.at.Seq, b.at.Seq), cmp.Compare(a.client, b.client),
+		return cmp.Or(facts.Order(a.at, b.at), cmp.Compare(a.client, b.client),
 			cmp.Compare(a.ended, b.ended), cmp.Compare(a.servers[0], b.servers[0]))
 	})
 	var ends []ending

@@ -17,10 +17,7 @@ func (t *Teller) leases(p *page.Page) {
 	said := words.Count(len(t.Record.Leases), "lease") + " on " + words.Count(t.Settings().Servers, "server") + ", "
 	verdict := page.Good.Say("no pair overlaps")
 	if n := t.Audit.Counts[audit.Overlap]; n > 0 {
-		verdict = page.Bad.Say(words.Count(n, "pair") + " overlap")
-		if n == 1 {
-			verdict = page.Bad.Say("1 pair overlaps")
-		}
+		verdict = page.Bad.Say(words.Count(n, "pair") + words.Plural(int(min(n, 2)), " overlaps", " overlap"))
 	}
 	p.Section(page.Bold.Say("Leases"), page.Say("  "+said), verdict)
 	type kind struct {
@@ -48,10 +45,7 @@ func (t *Teller) leases(p *page.Page) {
 		groups[at].servers = append(groups[at].servers, l.Server)
 	}
 	g := p.Table("who", ">token", "lives in", "ends by", "on")
-	for i, r := range groups {
-		if i == words.MaxRows {
-			break
-		}
+	for _, r := range groups[:min(len(groups), words.MaxRows)] {
 		slices.Sort(r.servers)
 		ended := r.ended.String()
 		switch {
@@ -75,10 +69,7 @@ func (t *Teller) writes(p *page.Page) {
 	}
 	p.Section(page.Bold.Say("Writes"), page.Say("  the final value is "+words.Value(t.Record.Value(t.Record.Final))))
 	g := p.Table(">sent", ">applied", "who", "writes", ">base", ">token", "", "")
-	for i := range t.Record.Writes {
-		if i == words.MaxRows {
-			break
-		}
+	for i := range min(len(t.Record.Writes), words.MaxRows) {
 		w := &t.Record.Writes[i]
 		applied := t.Tick(w.Applied.Tick)
 		if w.Applied.Tick == engine.Forever {
@@ -112,20 +103,10 @@ func (t *Teller) remark(i int32) string {
 	if b.Vanished {
 		parts = append(parts, "vanishes")
 	}
-	if b.Stale != nil {
-		parts = append(parts, audit.StaleWrite.String())
-	}
-	if len(b.Lost) > 0 {
-		parts = append(parts, audit.LostUpdate.String())
-	}
-	if b.Unlocked != nil {
-		parts = append(parts, audit.UnlockedWrite.String())
-	}
-	if b.Again != nil {
-		parts = append(parts, audit.DoneTwice.String())
-	}
-	if b.Refused != nil {
-		parts = append(parts, audit.RefusedHolder.String())
+	for _, f := range slices.Concat([]*audit.Finding{b.Stale}, b.Lost[:min(len(b.Lost), 1)], []*audit.Finding{b.Unlocked, b.Again, b.Refused}) {
+		if f != nil {
+			parts = append(parts, f.Law.String())
+		}
 	}
 	return words.Join(parts, ", ")
 }

@@ -300,23 +300,19 @@ func (r *row) numbers(u words.Unit) string {
 			parts = append(parts, "…")
 			break
 		}
-		text := u.Interval(b.start, b.end)
 		if r.sign == 'z' {
-			text = "z paused"
-		}
-		parts = append(parts, text)
-		if r.sign == 'z' {
+			parts = append(parts, "z paused")
 			break
 		}
+		parts = append(parts, u.Interval(b.start, b.end))
 	}
-	if slices.ContainsFunc(r.marks, func(m writeMark) bool { return m.sign == 'W' }) {
-		parts = append(parts, "W writes")
-	}
-	if slices.ContainsFunc(r.marks, func(m writeMark) bool { return m.sign == 'D' }) {
-		parts = append(parts, "D does")
-	}
-	if slices.ContainsFunc(r.marks, func(m writeMark) bool { return m.sign == 'X' }) {
-		parts = append(parts, "X refused")
+	for _, key := range [...]struct {
+		sign byte
+		word string
+	}{{'W', "writes"}, {'D', "does"}, {'X', "refused"}} {
+		if slices.ContainsFunc(r.marks, func(m writeMark) bool { return m.sign == key.sign }) {
+			parts = append(parts, string(key.sign)+" "+key.word)
+		}
 	}
 	return strings.Join(parts, "  ")
 }

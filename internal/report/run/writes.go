@@ -172,10 +172,9 @@ func (t *Teller) copyWas(e *engine.Event, verb string) string {
 
 // withoutLease says of a client why it has no lease by its own reckoning; b is the belief that ended.
 func (t *Teller) withoutLease(why facts.Invalidity, b *engine.Belief) string {
-	if why == facts.NoSessionEnd {
-		return "had not heard how long the session lasts"
-	}
 	switch why {
+	case facts.NoSessionEnd:
+		return "had not heard how long the session lasts"
 	case facts.Unfounded:
 		return "believes without a grant that it holds the lock"
 	case facts.NoGrant:

@@ -1,10 +1,11 @@
 package show
 
 import (
-	"cmp"
 	"slices"
+	"sort"
 
 	"dlock/engine"
+	"dlock/internal/trace/facts"
 )
 
 // history has what stood in a cell since when, in the order of time.
@@ -29,29 +30,17 @@ func (h *history) during(from, to engine.Moment, then, after seen) {
 
 // sorted puts a history into the order of time, that of several entries of a moment being that in which they were added.
 func (h history) sorted() history {
-	slices.SortStableFunc(h, func(a, b entry) int { return inTime(a.at, b.at) })
+	slices.SortStableFunc(h, func(a, b entry) int { return facts.Order(a.at, b.at) })
 	return h
 }
 
 // at gives what the last entry up to a moment says.
 func (h history) at(m engine.Moment) seen {
-	n, _ := slices.BinarySearchFunc(h, m, func(e entry, m engine.Moment) int { return upTo(e.at, m) })
+	n := sort.Search(len(h), func(i int) bool { return m.Before(h[i].at) })
 	if n == 0 {
 		return seen{}
 	}
 	return h[n-1].seen
-}
-
-func inTime(a, b engine.Moment) int {
-	return cmp.Or(cmp.Compare(a.Tick, b.Tick), cmp.Compare(a.Seq, b.Seq))
-}
-
-// upTo is for a search for the first of several moments behind m.
-func upTo(at, m engine.Moment) int {
-	if m.Before(at) {
-		return 1
-	}
-	return -1
 }
 
 // span is a half-open stretch of moments.
@@ -59,7 +48,7 @@ type span struct{ from, to engine.Moment }
 
 // around gives the number of the stretch in which a moment is, -1 for none. They are in the order of time and do not overlap.
 func around(spans []span, m engine.Moment) int {
-	n, _ := slices.BinarySearchFunc(spans, m, func(s span, m engine.Moment) int { return upTo(s.from, m) })
+	n := sort.Search(len(spans), func(i int) bool { return m.Before(spans[i].from) })
 	if n == 0 || !m.Before(spans[n-1].to) {
 		return -1
 	}

@@ -7,6 +7,7 @@ import (
 	"dlock/engine"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // resource gives what a resource has: its value with the version, the highest token that it has seen, and what was done.
@@ -87,7 +88,7 @@ func fence(t *run.Teller) history {
 			all = append(all, news{f.Start, -1})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b news) int { return inTime(a.at, b.at) })
+	slices.SortStableFunc(all, func(a, b news) int { return facts.Order(a.at, b.at) })
 	h, highest := history{{engine.Moment{Tick: -1}, seen{"0", ""}}}, int64(0)
 	for _, n := range all {
 		if highest = max(highest, n.token); n.token < 0 {

@@ -22,7 +22,7 @@ func runOf(r *study.Run) Run {
 	lines, left := t.Story(maxSteps)
 	out := Run{
 		Name: page.Safe(r.Name), Title: words.RunName(r), Settings: words.Headline(r), Verdict: strings.Join(t.Verdicts(), "\n"), Tone: "good",
-		Steps: make([]Step, len(lines)), Left: left, Cells: cells(t, lines), Laws: []Law{}, Kept: []string{}, Claims: claimsOf(r.Claims),
+		Steps: make([]Step, len(lines)), Left: left, Cells: cells(t, lines), Laws: []Law{}, Claims: claimsOf(r.Claims),
 		Numbers: Numbers{Final: t.Final(), Numbers: t.Numbers()}, Unit: t.Symbol(),
 	}
 	if r.OwnOrder {
@@ -48,9 +48,7 @@ func runOf(r *study.Run) Run {
 	for _, l := range broken {
 		out.Laws = append(out.Laws, lawOf(t, l, lines))
 	}
-	for _, l := range kept {
-		out.Kept = append(out.Kept, l.String())
-	}
+	out.Kept = words.LawNames(kept)
 	switch {
 	case len(broken) > 0 && broken[0].Kind() != audit.BeliefKind:
 		out.Open, out.Tone = out.Laws[0].Step, "bad"

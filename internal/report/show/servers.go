@@ -8,6 +8,7 @@ import (
 	"dlock/engine"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // servers gives the leases that live at each server, and whether it is up where one ever is not.
@@ -93,7 +94,7 @@ func turnsOf(t *run.Teller) [][]turn {
 		}
 	}
 	for _, turns := range out {
-		slices.SortStableFunc(turns, func(a, b turn) int { return cmp.Or(inTime(a.at, b.at), cmp.Compare(a.what, b.what)) })
+		slices.SortStableFunc(turns, func(a, b turn) int { return cmp.Or(facts.Order(a.at, b.at), cmp.Compare(a.what, b.what)) })
 	}
 	return out
 }

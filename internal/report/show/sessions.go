@@ -6,6 +6,7 @@ import (
 	"dlock/engine"
 	"dlock/internal/report/run"
 	"dlock/internal/report/words"
+	"dlock/internal/trace/facts"
 )
 
 // sessions says at which servers each session lives.
@@ -19,7 +20,7 @@ func sessions(t *run.Teller) []row {
 				lives[x.Server], edges = append(lives[x.Server], span{x.Start, x.End}), append(edges, x.Start, x.End)
 			}
 		}
-		slices.SortFunc(edges, inTime)
+		slices.SortFunc(edges, facts.Order)
 		var on history
 		for _, m := range slices.Compact(edges) {
 			var servers []int32

@@ -113,3 +113,15 @@ func DiagnosticsJSON(ds dsl.Diagnostics) []Diagnostic {
 	}
 	return out
 }
+
+// WriteItems writes files with what add puts in for each of their blocks.
+func WriteItems(w io.Writer, files []*study.File, add func(*File, study.Item)) error {
+	all := make([]File, len(files))
+	for i, f := range files {
+		all[i] = Head(f)
+		for _, item := range f.Items {
+			add(&all[i], item)
+		}
+	}
+	return WriteFiles(w, all)
+}

@@ -11,15 +11,6 @@ import (
 // Meaning says what a law forbids, for people who read a transcript, a map or a table.
 func Meaning(l audit.Law) string { return dsl.LawMeaning(l.String()) }
 
-// Signs writes the letters of laws.
-func Signs(laws []audit.Law) string {
-	var b strings.Builder
-	for _, l := range laws {
-		b.WriteString(l.Sign())
-	}
-	return b.String()
-}
-
 // Gravest orders the laws for a place that has room for one; some may be left out.
 func Gravest(without ...audit.Law) []audit.Law {
 	all := Laws(without...)
@@ -48,13 +39,7 @@ func LawNames(laws []audit.Law) []string {
 }
 
 // LawList writes the names of laws.
-func LawList(laws []audit.Law) string {
-	names := make([]string, len(laws))
-	for i, l := range laws {
-		names[i] = l.String()
-	}
-	return strings.Join(names, ", ")
-}
+func LawList(laws []audit.Law) string { return strings.Join(LawNames(laws), ", ") }
 
 // BrokenWord says that a law is broken, and how often. A belief does no harm by itself: it is noted.
 func BrokenWord(l audit.Law, often string) page.Span {

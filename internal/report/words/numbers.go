@@ -110,9 +110,4 @@ func Plural(n int, one, many string) string {
 }
 
 // Are is the verb for a number of things.
-func Are(n int) string {
-	if n == 1 {
-		return "is"
-	}
-	return "are"
-}
+func Are(n int) string { return Plural(n, "is", "are") }

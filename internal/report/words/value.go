@@ -8,9 +8,11 @@ import (
 )
 
 // Quote writes a value as a string literal of the language.
-func Quote(s string) string {
+func Quote(s string) string { return `"` + escaped(s) + `"` }
+
+func escaped(s string) string {
 	s = strings.ReplaceAll(s, `\`, `\\`)
-	return `"` + page.Safe(strings.ReplaceAll(s, `"`, `\"`)) + `"`
+	return page.Safe(strings.ReplaceAll(s, `"`, `\"`))
 }
 
 // Sayable tells whether Quote writes a value with no escapes but those of the language.
@@ -30,11 +32,7 @@ const maxLooked = 1 << 10
 // name before it.
 func Value(s string) string {
 	if named := engine.NamedValues(s); len(named) > 0 {
-		parts := make([]string, len(named))
-		for i, v := range named {
-			parts[i] = v.Name + " " + Value(v.Value)
-		}
-		return strings.Join(parts, ", ")
+		return namedList(named, Value)
 	}
 	if len(s) > 2*maxLooked { // the middle is lost anyhow, and a value can have megabytes
 		s = s[:maxLooked] + s[len(s)-maxLooked:]
@@ -54,8 +52,7 @@ func Name(s string) string {
 
 // QuotedName gives the name of a block as its file has it, with quotes; a long one is cut.
 func QuotedName(s string) string {
-	q := Quote(s)
-	return `"` + page.Shorten(q[1:len(q)-1], MaxShownName) + `"`
+	return `"` + page.Shorten(escaped(s), MaxShownName) + `"`
 }
 
 // MaxShownName is how many columns of a name are shown.
@@ -67,9 +64,13 @@ func Plain(s string) string {
 	if len(named) == 0 {
 		return s
 	}
+	return namedList(named, Quote)
+}
+
+func namedList(named []engine.NamedValue, format func(string) string) string {
 	parts := make([]string, len(named))
 	for i, v := range named {
-		parts[i] = v.Name + " " + Quote(v.Value)
+		parts[i] = v.Name + " " + format(v.Value)
 	}
 	return strings.Join(parts, ", ")
 }

@@ -9,12 +9,7 @@ import (
 
 // Begun gives the belief that an event began, nil if it began none.
 func (t *Trace) Begun(e *engine.Event) *engine.Belief {
-	for _, i := range Places(t.Beliefs, e.Client) {
-		if b := &t.Record.Beliefs[i]; b.Start == e.At && b.By == e.Verb {
-			return b
-		}
-	}
-	return nil
+	return t.FindBelief(e.Client, func(b *engine.Belief) bool { return b.Start == e.At && b.By == e.Verb })
 }
 
 // MovedOthers tells whether a renewal moved leases of other clients, so that its own client has no quorum: servers that do not
@@ -37,42 +32,22 @@ func (t *Trace) MovedOthers(e *engine.Event) bool {
 
 // Believes tells whether a client believes at a moment that it holds the lock.
 func (t *Trace) Believes(client int32, m engine.Moment) bool {
-	for i := range t.Record.Beliefs {
-		if b := &t.Record.Beliefs[i]; b.Client == client && b.Start.Before(m) && m.Before(b.End) {
-			return true
-		}
-	}
-	return false
+	return Find(t.Record.Beliefs, func(b *engine.Belief) bool { return b.Client == client && b.Start.Before(m) && m.Before(b.End) }) != nil
 }
 
 // Assumed gives the belief without a reason in which a client is at a moment, nil if it has none.
 func (t *Trace) Assumed(client int32, m engine.Moment) *engine.Belief {
-	for _, i := range Places(t.Beliefs, client) {
-		if b := &t.Record.Beliefs[i]; b.By == engine.Assume && b.Start.Before(m) && m.Before(b.End) {
-			return b
-		}
-	}
-	return nil
+	return t.FindBelief(client, func(b *engine.Belief) bool { return b.By == engine.Assume && b.Start.Before(m) && m.Before(b.End) })
 }
 
 // ToldBy tells whether a check or a renewal told a client by a tick that it has the lock.
 func (t *Trace) ToldBy(client int32, when engine.Tick) bool {
-	for _, i := range Places(t.Beliefs, client) {
-		if b := &t.Record.Beliefs[i]; b.Learned() && b.Start.Tick <= when {
-			return true
-		}
-	}
-	return false
+	return t.FindBelief(client, func(b *engine.Belief) bool { return b.Learned() && b.Start.Tick <= when }) != nil
 }
 
 // OthersTold tells whether another client learned without a grant, before a write landed, that it holds the lock.
 func (t *Trace) OthersTold(w *engine.WriteOp) bool {
-	for i := range t.Record.Beliefs {
-		if b := &t.Record.Beliefs[i]; b.Client != w.Client && b.Learned() && b.Start.Before(w.Applied) {
-			return true
-		}
-	}
-	return false
+	return Find(t.Record.Beliefs, func(b *engine.Belief) bool { return b.Client != w.Client && b.Learned() && b.Start.Before(w.Applied) }) != nil
 }
 
 // Learns gives the belief by which the client of an attempt, whose answers never told it, learned that it holds the lock after all.
@@ -108,12 +83,7 @@ func (t *Trace) grantedAgain(b *engine.Belief) bool {
 // Knew gives the belief whose end told a client, before it sent a write, that it does not hold the lock; nil if it was not told,
 // or has come to believe again.
 func (t *Trace) Knew(w *engine.WriteOp) *engine.Belief {
-	var last *engine.Belief
-	for i := range t.Record.Beliefs {
-		if b := &t.Record.Beliefs[i]; b.Client == w.Client && b.Start.Before(w.Sent) {
-			last = b
-		}
-	}
+	last := t.beliefBefore(w.Client, w.Sent)
 	if last == nil || !last.End.Before(w.Sent) {
 		return nil
 	}
@@ -135,4 +105,24 @@ func (t *Trace) Checked(e *engine.Event) bool {
 func (t *Trace) Paused(client int32, at engine.Tick) bool {
 	i, ok := Cover(Places(t.Pauses, client), at, func(i int32) engine.Tick { return t.Record.Pauses[i].End })
 	return ok && t.Record.Pauses[i].Start.Tick <= at
+}
+
+// FindBelief returns the first belief of a client that matches, or nil.
+func (t *Trace) FindBelief(client int32, match func(*engine.Belief) bool) *engine.Belief {
+	for _, i := range Places(t.Beliefs, client) {
+		if b := &t.Record.Beliefs[i]; match(b) {
+			return b
+		}
+	}
+	return nil
+}
+
+// beliefBefore returns the last belief of a client that began before m, or nil.
+func (t *Trace) beliefBefore(client int32, m engine.Moment) *engine.Belief {
+	for _, i := range slices.Backward(Places(t.Beliefs, client)) {
+		if b := &t.Record.Beliefs[i]; b.Start.Before(m) {
+			return b
+		}
+	}
+	return nil
 }

@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"slices"
 
 	"dlock/audit"
@@ -9,10 +10,7 @@ import (
 
 // LetIn gives the gravest finding of a lock that let two clients in at once, nil if it never did.
 func (t *Trace) LetIn() *audit.Finding {
-	if f := t.First(audit.DoubleHold); f != nil {
-		return f
-	}
-	return t.First(audit.Overlap)
+	return cmp.Or(t.First(audit.DoubleHold), t.First(audit.Overlap))
 }
 
 // LockFailure gives how the lock let in the two clients of the harm that the outcome is about, or else its gravest finding; nil if

@@ -7,12 +7,7 @@ import (
 
 // RepeatedLate gives the first repetition by a client whose token was lower than that of the time before.
 func (t *Trace) RepeatedLate() *audit.Finding {
-	for i := range t.Audit.Findings {
-		if f := &t.Audit.Findings[i]; f.Law == audit.DoneTwice && f.Token < f.Applied {
-			return f
-		}
-	}
-	return nil
+	return Find(t.Audit.Findings, func(f *audit.Finding) bool { return f.Law == audit.DoneTwice && f.Token < f.Applied })
 }
 
 // GuardedOnce tells whether an effect was asked for with guard once.

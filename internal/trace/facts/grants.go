@@ -20,12 +20,9 @@ func (t *Trace) GrantOf(w *engine.WriteOp) *engine.Grant {
 
 // OwnGrantAfter tells whether a write's client was granted the lock after another grant and before it sent the write.
 func (t *Trace) OwnGrantAfter(w *engine.WriteOp, other *engine.Grant) bool {
-	for i := range t.Record.Grants {
-		if g := &t.Record.Grants[i]; g.Client == w.Client && other.Cast.Before(g.Cast) && g.Heard.Before(w.Sent) {
-			return true
-		}
-	}
-	return false
+	return Find(t.Record.Grants, func(g *engine.Grant) bool {
+		return g.Client == w.Client && other.Cast.Before(g.Cast) && g.Heard.Before(w.Sent)
+	}) != nil
 }
 
 // EverGranted tells whether a client was granted the lock before it sent a write, or came to believe so in another way.
@@ -92,11 +89,7 @@ func (t *Trace) HarmfulRegress() *audit.Finding {
 		f := &t.Audit.Findings[i]
 		var g *engine.Grant
 		switch f.Law {
-		case audit.StaleWrite, audit.RefusedHolder:
-			if w := At(t.Record.Writes, f.Index); w != nil {
-				g = t.GrantOf(w)
-			}
-		case audit.LostUpdate: // the later grant is that of the write that vanished
+		case audit.StaleWrite, audit.RefusedHolder, audit.LostUpdate: // in a lost update the later grant is that of the write that vanished
 			if w := At(t.Record.Writes, f.Index); w != nil {
 				g = t.GrantOf(w)
 			}

@@ -21,12 +21,7 @@ const (
 
 // Invalid gives the reason at an event of the client, and for KnownLost the belief that ended.
 func (t *Trace) Invalid(e *engine.Event) (Invalidity, *engine.Belief) {
-	var last *engine.Belief
-	for _, i := range Places(t.Beliefs, e.Client) {
-		if b := &t.Record.Beliefs[i]; b.Start.Before(e.At) {
-			last = b
-		}
-	}
+	last := t.beliefBefore(e.Client, e.At)
 	switch {
 	case last == nil:
 		return NoGrant, nil

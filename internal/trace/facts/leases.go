@@ -1,7 +1,6 @@
 package facts
 
 import (
-	"cmp"
 	"iter"
 	"slices"
 
@@ -26,17 +25,7 @@ func (t *Trace) LivingAt(server, client int32, m engine.Moment) *engine.Lease {
 func (t *Trace) living(server int32, m engine.Moment) iter.Seq[*engine.Lease] {
 	return func(yield func(*engine.Lease) bool) {
 		for place := range t.places {
-			leases := Places(t.onPlace, server*t.places+place)
-			n, _ := slices.BinarySearchFunc(leases, m, func(i int32, m engine.Moment) int {
-				if t.Record.Leases[i].Start.Before(m) {
-					return -1
-				}
-				return 1
-			})
-			if n == 0 {
-				continue
-			}
-			if l := &t.Record.Leases[leases[n-1]]; m.Before(l.End) && !yield(l) {
+			if l := t.LastBegun(Places(t.onPlace, server*t.places+place), m); l != nil && m.Before(l.End) && !yield(l) {
 				return
 			}
 		}
@@ -118,14 +107,9 @@ func (t *Trace) LetInto(client int32, m engine.Moment) *engine.Lease {
 
 // OverlapOf gives an overlap of the two clients of a double hold, in its stretch.
 func (t *Trace) OverlapOf(f *audit.Finding) *audit.Finding {
-	for i := range t.Audit.Findings {
-		o := &t.Audit.Findings[i]
-		if o.Law == audit.Overlap && o.T <= f.T && f.T < o.End &&
-			(o.Client == f.Client && o.Other == f.Other || o.Client == f.Other && o.Other == f.Client) {
-			return o
-		}
-	}
-	return nil
+	return Find(t.Audit.Findings, func(o *audit.Finding) bool {
+		return o.Law == audit.Overlap && o.T <= f.T && f.T < o.End && SamePair(o, f)
+	})
 }
 
 // Releaser gives the client that gave back a lease of another's under the owner id that they share, None if the lease's own
@@ -174,12 +158,15 @@ func (t *Trace) Crowd(server int32, m engine.Moment) []int32 {
 	if t.places > maxCrowd {
 		return nil
 	}
-	leases := slices.SortedFunc(t.living(server, m), func(a, b *engine.Lease) int {
-		return cmp.Or(cmp.Compare(a.Start.Tick, b.Start.Tick), cmp.Compare(a.Start.Seq, b.Start.Seq))
-	})
+	leases := slices.SortedFunc(t.living(server, m), func(a, b *engine.Lease) int { return Order(a.Start, b.Start) })
 	var clients []int32
 	for _, l := range leases {
 		clients = append(clients, l.Client)
 	}
 	return clients
+}
+
+// SamePair reports whether two findings are about the same two clients.
+func SamePair(a, b *audit.Finding) bool {
+	return a != nil && b != nil && (a.Client == b.Client && a.Other == b.Other || a.Client == b.Other && a.Other == b.Client)
 }

@@ -87,11 +87,7 @@ func (t *Trace) Standing(o Outcome) Standing {
 
 // OtherLost gives a lost update that a stale write did not make, nil if there is none.
 func (t *Trace) OtherLost(stale *audit.Finding) *audit.Finding {
-	for i := range t.Audit.Findings {
-		f := &t.Audit.Findings[i]
-		if f.Law == audit.LostUpdate && f.By != stale.Index && At(t.Record.Writes, f.Index) != nil && At(t.Record.Writes, f.By) != nil {
-			return f
-		}
-	}
-	return nil
+	return Find(t.Audit.Findings, func(f *audit.Finding) bool {
+		return f.Law == audit.LostUpdate && f.By != stale.Index && At(t.Record.Writes, f.Index) != nil && At(t.Record.Writes, f.By) != nil
+	})
 }

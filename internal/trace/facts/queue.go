@@ -1,7 +1,6 @@
 package facts
 
 import (
-	"cmp"
 	"slices"
 
 	"dlock/engine"
@@ -20,7 +19,7 @@ func (t *Trace) orderPlaces() {
 		t.place[places[i].Attempt] = int32(i)
 		ends[i] = places[i].End
 	}
-	slices.SortFunc(ends, func(a, b engine.Moment) int { return cmp.Or(cmp.Compare(a.Tick, b.Tick), cmp.Compare(a.Seq, b.Seq)) })
+	slices.SortFunc(ends, Order)
 	gone := 0
 	for i := range places {
 		for gone < len(ends) && !places[i].Joined.Before(ends[gone]) {

@@ -1,7 +1,7 @@
 package facts
 
 import (
-	"slices"
+	"sort"
 
 	"dlock/engine"
 )
@@ -41,11 +41,5 @@ func (t *Trace) Outwaited(servers []int32, m engine.Moment) (client int32, since
 
 // before counts the first places for which something is true; it is true for no later one.
 func before(places []int32, is func(i int32) bool) int {
-	n, _ := slices.BinarySearchFunc(places, true, func(i int32, _ bool) int {
-		if is(i) {
-			return -1
-		}
-		return 1
-	})
-	return n
+	return sort.Search(len(places), func(n int) bool { return !is(places[n]) })
 }

@@ -3,7 +3,6 @@
 package facts
 
 import (
-	"cmp"
 	"slices"
 
 	"dlock/audit"
@@ -43,12 +42,8 @@ type breach struct {
 
 // New gets the facts of a run ready to be asked for.
 func New(rec *engine.Record, aud *audit.Report) *Trace {
-	t := &Trace{Record: rec, Audit: aud, Votes: make([][]int32, len(rec.Attempts)), Writers: map[int32]breach{}}
-	for i := range t.Record.Votes {
-		if a := t.Record.Votes[i].Attempt; a >= 0 && int(a) < len(t.Votes) {
-			t.Votes[a] = append(t.Votes[a], int32(i))
-		}
-	}
+	t := &Trace{Record: rec, Audit: aud, Writers: map[int32]breach{}}
+	t.Votes = placesBy(len(rec.Attempts), len(rec.Votes), func(i int) int32 { return rec.Votes[i].Attempt })
 	t.flying = flying(rec)
 	t.Replies = placesBy(len(rec.Asks), len(rec.Replies), func(i int) int32 { return rec.Replies[i].Ask })
 	t.places = 1
@@ -78,9 +73,7 @@ func New(rec *engine.Record, aud *audit.Report) *Trace {
 		}
 	}
 	for _, applied := range t.accepted { // each list by itself: the order of the map does not matter
-		slices.SortFunc(applied, func(a, b engine.Moment) int {
-			return cmp.Or(cmp.Compare(a.Tick, b.Tick), cmp.Compare(a.Seq, b.Seq))
-		})
+		slices.SortFunc(applied, Order)
 	}
 	for i := range t.Audit.Findings {
 		f := &t.Audit.Findings[i]
@@ -134,12 +127,7 @@ func (t *Trace) Settings() *engine.Settings { return &t.Record.Program.Settings 
 
 // First gives the first finding of a law.
 func (t *Trace) First(l audit.Law) *audit.Finding {
-	for i := range t.Audit.Findings {
-		if f := &t.Audit.Findings[i]; f.Law == l {
-			return f
-		}
-	}
-	return nil
+	return Find(t.Audit.Findings, func(f *audit.Finding) bool { return f.Law == l })
 }
 
 // placesBy gives the places of a list by the client or the server that each is about.
@@ -163,12 +151,7 @@ func Places(lists [][]int32, of int32) []int32 {
 
 // Cover gives the first of a client's stretches, which do not overlap, that ends after a tick.
 func Cover(places []int32, at engine.Tick, end func(i int32) engine.Tick) (int32, bool) {
-	n, _ := slices.BinarySearchFunc(places, at, func(i int32, at engine.Tick) int {
-		if end(i) > at {
-			return 1
-		}
-		return -1
-	})
+	n := before(places, func(i int32) bool { return end(i) <= at })
 	if n == len(places) {
 		return 0, false
 	}

@@ -126,12 +126,7 @@ func renewsRegularly(s *engine.Step) bool {
 }
 
 func (t *Trace) hasStep(client int32, match func(*engine.Step) bool) bool {
-	for i := range t.Record.Program.Steps {
-		if s := &t.Record.Program.Steps[i]; s.Client == client && match(s) {
-			return true
-		}
-	}
-	return false
+	return Find(t.Record.Program.Steps, func(s *engine.Step) bool { return s.Client == client && match(s) }) != nil
 }
 
 // Candidate reports whether a waiter wants the lock for good, as in an election: it would renew it and has no release ahead.

@@ -121,10 +121,15 @@ func (t *Trace) MissedRead(lost, by *engine.WriteOp) *engine.Grant {
 }
 
 // LastRefused gives the last write that the resource refused.
-func (t *Trace) LastRefused() int32 {
+func (t *Trace) LastRefused() int32 { return t.lastRefused(false) }
+
+// LastRefusedEffect is LastRefused for effects.
+func (t *Trace) LastRefusedEffect() int32 { return t.lastRefused(true) }
+
+func (t *Trace) lastRefused(effect bool) int32 {
 	last := engine.None
 	for i := range t.Record.Writes {
-		if w := &t.Record.Writes[i]; !w.Accepted && w.Verb != engine.Do && w.Applied.Tick != engine.Forever &&
+		if w := &t.Record.Writes[i]; !w.Accepted && (w.Verb == engine.Do) == effect && w.Applied.Tick != engine.Forever &&
 			(last == engine.None || t.Record.Writes[last].Applied.Before(w.Applied)) {
 			last = int32(i)
 		}
@@ -146,12 +151,9 @@ func (t *Trace) Refusals(i int32) (n int, mixed bool) {
 
 // LaterAccepted tells whether the client of a refused write had one accepted afterwards.
 func (t *Trace) LaterAccepted(w *engine.WriteOp) bool {
-	for i := range t.Record.Writes {
-		if o := &t.Record.Writes[i]; o.Client == w.Client && o.Accepted && o.Verb != engine.Do && w.Applied.Before(o.Applied) {
-			return true
-		}
-	}
-	return false
+	return Find(t.Record.Writes, func(o *engine.WriteOp) bool {
+		return o.Client == w.Client && o.Accepted && o.Verb != engine.Do && w.Applied.Before(o.Applied)
+	}) != nil
 }
 
 // NeverLanded tells whether writes were sent, and none of them landed.
@@ -186,12 +188,7 @@ func (t *Trace) Replaced(by, lost int32) bool {
 // Applied finds the accepted write before index that carried a token.
 func (t *Trace) Applied(index int32, token int64) (engine.Tick, bool) {
 	landed, applied := t.Record.Writes[index].Applied, t.accepted[token]
-	n, _ := slices.BinarySearchFunc(applied, landed, func(a, b engine.Moment) int {
-		if a.Before(b) {
-			return -1
-		}
-		return 1
-	})
+	n, _ := slices.BinarySearchFunc(applied, landed, Order)
 	if n == 0 {
 		return 0, false
 	}

@@ -26,7 +26,7 @@ func Print(w io.Writer, g *matrix.Grid, o words.Options) error {
 	names = max(min(names, maxGridName), len(keptSafe))
 	columns, need := max(1, len(g.Columns)), signColumns
 	for _, c := range g.Columns {
-		for part := range strings.SplitSeq(words.Name(c), ",") {
+		for _, part := range shownSettings(c) {
 			need = max(need, page.Width(part)+1)
 		}
 	}
@@ -131,7 +131,7 @@ func undoneBy(g *matrix.Grid, r *matrix.Row) page.Cell {
 		var by []string
 		for i := 1; i < min(len(r.Cells), len(g.Columns)); i++ {
 			if c := &r.Cells[i]; c.Note == "" && !breaks(c, harm) {
-				by = append(by, strings.ReplaceAll(words.Name(g.Columns[i]), ",", " with "))
+				by = append(by, strings.Join(shownSettings(g.Columns[i]), " with "))
 			}
 		}
 		if len(by) == 0 {
@@ -172,7 +172,7 @@ func asked(g *matrix.Grid) string {
 	if len(g.Columns) == 0 {
 		return ""
 	}
-	return words.Name(g.Columns[0])
+	return words.Name(strings.Join(g.Columns[0], ","))
 }
 
 // gridPage shows a grid as a table. With room for names, a scenario with named runs has a line of its own and its runs
@@ -181,7 +181,7 @@ func gridPage(g *matrix.Grid, spelled bool, names, most int) *page.Page {
 	p := &page.Page{}
 	head := []string{"scenario"}
 	for _, c := range g.Columns {
-		head = append(head, strings.ReplaceAll(words.Name(c), ",", ", ")) // a place to break it
+		head = append(head, strings.Join(shownSettings(c), ", ")) // a place to break it
 	}
 	b := p.Table(head...)
 	b.First, b.Most, b.Paths = names, most, true
@@ -322,10 +322,22 @@ func gridList(g *matrix.Grid) *page.Page {
 		for i, c := range g.Columns {
 			if i < len(r.Cells) {
 				label := words.Join([]string{page.Safe(r.Name), runs(&r)}, ": ")
-				b.Cells(page.Cell{page.Say(label)}, page.Cell{page.Say(words.Name(c))}, gridCell(&r.Cells[i], true, &used))
+				b.Cells(page.Cell{page.Say(label)}, page.Cell{page.Say(words.Name(strings.Join(c, ",")))}, gridCell(&r.Cells[i], true, &used))
 			}
 		}
 	}
 	without(g, p)
 	return p
+}
+
+// shownSettings returns the settings of a configuration, cut where words.Name cuts their comma-separated list.
+func shownSettings(column []string) (shown []string) {
+	room := words.MaxShownName
+	for i, setting := range column {
+		if setting = page.Safe(setting); page.Width(setting)+1 >= room {
+			return append(shown, page.Shorten(page.Safe(strings.Join(column[i:], ",")), room))
+		}
+		shown, room = append(shown, setting), room-page.Width(setting)-1
+	}
+	return shown
 }

@@ -13,8 +13,9 @@ import (
 )
 
 func gridOf(columns ...string) *matrix.Grid {
-	g := &matrix.Grid{Columns: columns, Rows: []matrix.Row{{Name: "pause.dlk"}, {Name: "handover.dlk"}}}
+	g := &matrix.Grid{Rows: []matrix.Row{{Name: "pause.dlk"}, {Name: "handover.dlk"}}}
 	for i := range columns {
+		g.Columns = append(g.Columns, strings.Split(columns[i], ","))
 		broken := matrix.Cell{Final: "A"}
 		broken.Counts[audit.StaleWrite], broken.Counts[audit.DoubleBelief] = 1, 2
 		if i > 0 {

@@ -41,7 +41,7 @@ func (t *explainer) remedies(p *page.Page, w *why.Whole, asked []why.Harm, full 
 	}
 	about := "  the same schedule, run again with one change"
 	if others > 0 && !full {
-		about += "; " + words.Count(others, "change") + doNot(others) + " help (--full)"
+		about += "; " + words.Count(others, "change") + words.Plural(others, " does not", " do not") + " help (--full)"
 	}
 	p.Section(page.Bold.Say("What helps"), page.Say(about))
 	t.groups(p, rows, len(asked) > 1)
@@ -263,19 +263,9 @@ func (t *explainer) changed(r *why.Rerun) string {
 
 // setting gives the setting that a change is about, and the value that the rerun has for it; no name if it is about none.
 func setting(c *why.Change) (name string, value any) {
-	switch v, ok := c.Setting(); {
-	case !ok:
+	v, ok := c.Setting()
+	if !ok {
 		return "", nil
-	case v.Word != "":
-		return v.Name, v.Word
-	default:
-		return v.Name, v.N
 	}
-}
-
-func doNot(n int) string {
-	if n == 1 {
-		return " does not"
-	}
-	return " do not"
+	return v.Name, words.ValueJSON(v)
 }
