@@ -307,7 +307,11 @@ at 1 A append "a" if checked
 // many random runs.
 func TestVerdictsAreTrue(t *testing.T) {
 	seen := map[string]int{}
+	seeds := []uint64{1842, 8266, 8270, 8410, 11537} // in these a remedy works only if the horizon grows
 	for seed := range uint64(max(750, effort.Of(12_000))) {
+		seeds = append(seeds, seed)
+	}
+	for _, seed := range seeds {
 		f := randprog.Mixed(seed)
 		if seed%2 == 0 {
 			f = randprog.Messages
@@ -317,7 +321,7 @@ func TestVerdictsAreTrue(t *testing.T) {
 		}
 		p := randprog.New(seed, f)
 		rec := engine.Run(p)
-		r := &study.Run{Record: rec, Audit: audit.Judge(rec)}
+		r := &study.Run{Record: rec, Audit: audit.Judge(rec), SetsHorizon: true} // the generator picks the horizon
 		r.Remedies = r.FindRemedies()
 		v := Tell(r).account()
 		n := &r.Audit.Counts
