@@ -8,12 +8,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"reflect"
 	"slices"
 	"strings"
 
 	"dlock/audit"
 	"dlock/dsl/compile"
 	"dlock/engine"
+	"dlock/internal/sim/feature"
 )
 
 // MaxSteps is how many lines a model may have: they are numbered in bytes, and 0 stands for none.
@@ -192,15 +194,18 @@ func (m *model) add(p *engine.Program, slice int64) error {
 	return nil
 }
 
-// modelled are the settings that a model follows; any other one has to be at its default.
-var modelled = []string{"servers", "quorum", "fencing", "fence-at", "leases", "handback", "tokens", "owner-check", "initial", "horizon"}
+// modelledSettings are those that a model follows; any other one has to be at its default.
+var modelledSettings = feature.Allow[engine.Settings]("Servers", "Quorum", "Fencing", "FenceAt", "Leases", "Handback", "Tokens", "OwnerCheck",
+	"Initial", "Horizon")
 
 // supported checks the settings.
 func (m *model) supported() error {
-	for _, v := range compile.SettingsOf(&m.settings) {
-		if !slices.Contains(modelled, v.Name) && !v.AtDefault(int64(m.settings.Servers)) {
-			return &UnsupportedError{What: v.Name + " " + v.Text()}
-		}
+	used := m.settings
+	if used.Permits == 1 {
+		used.Permits = 0 // which means the same
+	}
+	if name := modelledSettings.Unsupported(&used); name != "" {
+		return &UnsupportedError{What: settingLine(&used, name)}
 	}
 	if m.settings.Handback == engine.HandbackEverywhere {
 		return &UnsupportedError{What: "handback everywhere"}
@@ -209,6 +214,17 @@ func (m *model) supported() error {
 		return &UnsupportedError{What: fmt.Sprintf("a schedule of %d clients (1 to %d)", len(m.clients), MaxClients)}
 	}
 	return nil
+}
+
+// settingLine returns the line of the language that sets a field.
+func settingLine(s *engine.Settings, name feature.Name) string {
+	field, _ := reflect.TypeFor[engine.Settings]().FieldByName(string(name))
+	for _, v := range compile.SettingsOf(s) {
+		if v.Name == field.Tag.Get("setting") {
+			return v.Name + " " + v.Text()
+		}
+	}
+	return string(name)
 }
 
 // bound orders the lines and finds how large the model's numbers can become.
