@@ -160,10 +160,7 @@ func (w *cycleWalk) visit(l *Let) {
 	w.state[l] = 1
 	w.path = append(w.path, l)
 	for _, name := range w.uses[l] {
-		next := w.scope.lets[name]
-		if next == nil {
-			next = w.c.scopes[0].lets[name]
-		}
+		next := cmp.Or(w.scope.lets[name], w.c.scopes[0].lets[name])
 		switch {
 		case next == nil || w.state[next] == 2:
 		case w.state[next] == 1:

@@ -1,6 +1,7 @@
 package dsl
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/alecthomas/participle/v2/lexer"
@@ -17,15 +18,10 @@ func (c *checker) sessions() bool {
 	if !c.connectsKnown {
 		c.connectsKnown = true
 		c.connects = slices.ContainsFunc(c.f.rows, func(r *row) bool {
-			var d *doing
-			switch t := r.tree; {
-			case r.bad:
+			if r.bad {
 				return slices.ContainsFunc(r.tokens, func(t lexer.Token) bool { return t.Value == string(Connect) })
-			case t != nil && t.Step != nil:
-				d = t.Step.Doing
-			case t != nil && t.After != nil:
-				d = t.After.Doing
 			}
+			d := r.doing()
 			return d != nil && d.Verb != nil && d.Verb.Text == string(Connect)
 		})
 	}
@@ -39,15 +35,15 @@ func (c *checker) sessionsOpened() {
 	}
 	opened := map[string]bool{} // clients
 	var ids []string
-	c.everyStep(func(s *Step) {
+	for s := range c.script.AllSteps() {
 		if s.Verb != Connect {
-			return
+			continue
 		}
 		opened[s.Actor.Client] = true
-		if id := s.session(); !slices.Contains(ids, id) {
+		if id := cmp.Or(s.As, s.Actor.Client); !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}
-	})
+	}
 	for _, u := range c.inSession {
 		who, as := u.step.Actor.Client, u.step.As
 		switch {
@@ -71,26 +67,18 @@ func (c *checker) uselessRenewals() {
 		return
 	}
 	leased, inSession := map[string]bool{}, map[string]bool{} // clients
-	c.everyStep(func(s *Step) {
+	for s := range c.script.AllSteps() {
 		if s.Verb == Acquire {
 			leased[s.Actor.Client] = leased[s.Actor.Client] || s.TTL != nil
 			inSession[s.Actor.Client] = true
 		}
-	})
-	c.everyStep(func(s *Step) {
+	}
+	for s := range c.script.AllSteps() {
 		who := s.Actor.Client
 		if s.Verb == Renew && s.As == "" && !s.Recreate && inSession[who] && !leased[who] && !c.mentioned[who] {
 			c.fault(CodeNoEffect, s.Span, "this `renew` moves no end: the lock lives as long as its session", quote(who)+" acquires without a ttl.", "write `keepalive`, or give the acquire a ttl")
 		}
-	})
-}
-
-// session gives the id of the session that a connect opens.
-func (s *Step) session() string {
-	if s.As != "" {
-		return s.As
 	}
-	return s.Actor.Client
 }
 
 func openHint(s *Step, as string) string {

@@ -328,16 +328,13 @@ func (c *checker) rate(e *expr) (ticks, per Expr) {
 }
 
 // divides tells whether a number is computed by a division.
-func divides(e Expr) bool {
-	switch e := e.(type) {
-	case *Unary:
-		return divides(e.X)
-	case *Binary:
-		return e.Op == "/" || divides(e.X) || divides(e.Y)
-	case *Call:
-		return slices.ContainsFunc(e.Args, divides)
-	}
-	return false
+func divides(e Expr) (found bool) {
+	WalkExpr(e, func(e Expr) bool {
+		b, ok := e.(*Binary)
+		found = found || ok && b.Op == "/"
+		return !found
+	})
+	return found
 }
 
 // message reads "arrives …" and "reply …".

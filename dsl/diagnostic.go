@@ -44,6 +44,8 @@ type Diagnostic struct {
 	Detail   string // what the rule is and why, may be empty
 	Hint     string // what to do, may be empty
 	Span     Span
+	// Snippet is the end of Hint if that is a quoted line for the user to copy, which should not be wrapped.
+	Snippet string `json:"-"`
 
 	fix string // see Fix
 }

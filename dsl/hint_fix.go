@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"dlock/internal/source/charset"
+	"dlock/internal/source/splice"
 )
 
 // Fix gives the text that the hint would have in the place of the span, for hints that propose one word for another.
@@ -19,23 +20,23 @@ func replaceWith(word string) suggestion { return suggestion{"did you mean `" + 
 
 // Fixed applies the fixes of diagnostics to the text that they are about, and counts them. Of two that touch, the first one counts.
 func Fixed(src []byte, ds Diagnostics) (out []byte, fixes int) {
-	src = charset.Decode(src)
-	body := strings.TrimPrefix(string(src), "\ufeff") // columns do not count a byte order mark
+	text := string(charset.Decode(src))
+	body := strings.TrimPrefix(text, "\ufeff") // columns do not count a byte order mark
 	lines := strings.Split(body, "\n")
-	last := map[int]int{} // the column up to which a line, counted from the end, is changed already
-	for _, d := range slices.Backward(slices.Clone(ds).Sort()) {
-		text, ok := d.Fix()
+	edits := map[int][]splice.Edit{} // by line, because the offsets of spans may refer to Script.Written
+	for _, d := range slices.Clone(ds).Sort() {
 		row, from, to := d.Span.Start.Line-1, d.Span.Start.Col-1, d.Span.End.Col-1
-		if !ok || d.Span.End.Line != d.Span.Start.Line || row < 0 || row >= len(lines) {
+		if d.fix == "" || d.Span.End.Line != d.Span.Start.Line || row < 0 || row >= len(lines) {
 			continue
 		}
-		line := []rune(lines[row])
-		if end, changed := last[row]; from >= to || to > len(line) || changed && to > end {
-			continue
+		if line := []rune(lines[row]); from < to && to <= len(line) {
+			lines[row] = string(line) // invalid UTF-8 changes its length
+			edits[row] = append(edits[row], splice.Edit{Lo: len(string(line[:from])), Hi: len(string(line[:to])), Text: d.fix})
 		}
-		lines[row] = string(line[:from]) + text + string(line[to:])
-		last[row] = from
-		fixes++
 	}
-	return slices.Concat(src[:len(src)-len(body)], []byte(strings.Join(lines, "\n"))), fixes
+	for row, list := range edits {
+		line, made := splice.Apply(lines[row], list...)
+		lines[row], fixes = line, fixes+made
+	}
+	return []byte(text[:len(text)-len(body)] + strings.Join(lines, "\n")), fixes
 }

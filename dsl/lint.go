@@ -1,6 +1,7 @@
 package dsl
 
 import (
+	"cmp"
 	"math"
 	"slices"
 )
@@ -56,15 +57,29 @@ func (c *checker) runScopes() []*scope {
 	return out
 }
 
+// lintedScopes lists the first blocks of any kind, or the top level if there is no block.
+func (c *checker) lintedScopes() []*scope {
+	if len(c.scopes) == 1 {
+		return c.scopes
+	}
+	return c.scopes[1:min(len(c.scopes), 1+maxSuspectRuns)]
+}
+
+// roots returns the steps that a scope runs: those of the top level, then its own.
+func (c *checker) roots(sc *scope) []*Step {
+	if sc.block == nil {
+		return c.script.Steps
+	}
+	return slices.Concat(c.script.Steps, sc.body.Steps)
+}
+
 // word gives the word that a setting has in a scope, and whether a sweep changes it there.
 func (c *checker) word(sc *scope, setting string) (word string, swept bool) {
 	if sc.block != nil && slices.ContainsFunc(sc.block.Axes, func(a *Axis) bool { return a.Setting && a.Name == setting }) {
 		return "", true
 	}
-	for _, at := range [...]*scope{sc, c.scopes[0]} {
-		if s := at.settings[setting]; s != nil {
-			return s.Value.Word, false
-		}
+	if s := cmp.Or(sc.settings[setting], c.scopes[0].settings[setting]); s != nil {
+		return s.Value.Word, false
 	}
 	return SettingWords(setting)[0], false
 }
@@ -171,6 +186,9 @@ func (g *guess) value(e Expr) int64 {
 	return v
 }
 
+// earliest returns the first tick or offset of a step, or unknown.
+func (g *guess) earliest(s *Step) int64 { return g.value(cmp.Or(s.When.At, s.When.From)) }
+
 func (g *guess) let(r *Ref) int64 {
 	if v, ok := g.lets[r.Name]; ok {
 		return v
@@ -179,11 +197,7 @@ func (g *guess) let(r *Ref) int64 {
 	if g.scope.block != nil && slices.ContainsFunc(g.scope.block.Axes, func(a *Axis) bool { return a.Name == r.Name }) {
 		return unknown
 	}
-	l := g.scope.lets[r.Name]
-	if l == nil {
-		l = g.c.scopes[0].lets[r.Name]
-	}
-	if l != nil && !r.Setting {
+	if l := cmp.Or(g.scope.lets[r.Name], g.c.scopes[0].lets[r.Name]); l != nil && !r.Setting {
 		g.lets[r.Name] = g.value(l.Expr)
 	}
 	return g.lets[r.Name]

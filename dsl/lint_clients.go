@@ -11,7 +11,7 @@ func (c *checker) unlockedWriters() {
 	acquires := map[string]bool{}
 	first := map[string]*Step{}
 	var order []string
-	c.everyStep(func(s *Step) {
+	for s := range c.script.AllSteps() {
 		switch s.Verb {
 		case Acquire, Assume: // who assumes is meant to be wrong
 			acquires[s.Actor.Client] = true
@@ -23,7 +23,7 @@ func (c *checker) unlockedWriters() {
 				order = append(order, s.Actor.Client)
 			}
 		}
-	})
+	}
 	for _, name := range order {
 		carry := "Its writes carry token 0."
 		if first[name].Verb == Do {
@@ -40,14 +40,14 @@ func (c *checker) neverChecks() {
 	checks := map[string]bool{}
 	first := map[string]*Step{}
 	var order []string
-	c.everyStep(func(s *Step) {
+	for s := range c.script.AllSteps() {
 		who := s.Actor.Client
 		checks[who] = checks[who] || s.Verb == Check
 		if s.IfCheck && first[who] == nil {
 			first[who] = s
 			order = append(order, who)
 		}
-	})
+	}
 	for _, name := range order {
 		if s := first[name]; !checks[name] && !c.mentioned[name] {
 			c.fault(CodeNeverChecks, s.Span, quote(name)+" never does a `check`, so this is never sent", "`if checked` holds it back until the client's last `check` said yes.",
@@ -64,22 +64,13 @@ func writes(s *Step) string {
 	return "writes"
 }
 
-// everyStep visits all steps of the file, those of blocks after the step that they belong to.
-func (c *checker) everyStep(visit func(*Step)) {
-	for _, sc := range c.scopes {
-		for s := range WalkSteps(sc.body.Steps...) {
-			visit(s)
-		}
-	}
-}
-
 // idleClients suspects clients that only crash, pause or have a clock: nobody would notice them. Mostly a server was meant,
 // and written with a capital or spelled out.
 func (c *checker) idleClients() {
 	acts := map[string]bool{}
 	first := map[string]*Step{}
 	verbs := map[string][]string{}
-	c.everyStep(func(s *Step) {
+	for s := range c.script.AllSteps() {
 		who := s.Actor.Client
 		switch s.Verb {
 		case "", Cut, Heal: // a cut does nothing to a client that sends nothing
@@ -93,7 +84,7 @@ func (c *checker) idleClients() {
 		if who != "" && first[who] == nil && s.Verb != Cut && s.Verb != Heal {
 			first[who] = s
 		}
-	})
+	}
 	servers, known := literalServers(c.scopes[0], c.scopes[0], c.lostServers)
 	for _, name := range c.script.Clients {
 		s := first[name]

@@ -11,21 +11,12 @@ import (
 // after it, so one that is made from a copy older than the grant silently replaces what others wrote meanwhile. A scope that
 // claims the damage knows about it. What a line does is asked in every scope that runs it, and one that knows is enough.
 func (c *checker) oldCopies() {
-	scopes := c.scopes[:1]
-	if len(c.scopes) > 1 {
-		scopes = c.scopes[1:]
-	}
 	known := map[*Step]bool{}
 	var found []*oldCopy
-	for _, sc := range scopes[:min(len(scopes), maxSuspectRuns)] {
+	for _, sc := range c.lintedScopes() {
 		w := &copyWalk{guess: guess{c: c, scope: sc, lets: map[string]int64{}}, clients: map[string]*copyClient{}}
-		for _, s := range c.script.Steps {
+		for _, s := range c.roots(sc) {
 			w.root(s)
-		}
-		if sc.block != nil {
-			for _, s := range sc.body.Steps {
-				w.root(s)
-			}
 		}
 		suspects := w.suspects()
 		if c.claimsDamage(sc) {
@@ -120,10 +111,7 @@ func (w *copyWalk) root(s *Step) {
 	if s.Actor.Client == "" || s.Verb == Cut || s.Verb == Heal {
 		return
 	}
-	t, repeated := w.value(s.When.At), s.When.Kind == Every
-	if repeated {
-		t = w.value(s.When.From)
-	}
+	t, repeated := w.earliest(s), s.When.Kind == Every
 	cl := w.client(s.Actor.Client)
 	switch {
 	case t == unknown || repeated:

@@ -23,16 +23,10 @@ func (c *checker) afterCrash(runs []*scope) {
 	w := &afterlife{dropped: map[*Step]int{}, by: map[*Step]crash{}}
 	for _, sc := range runs {
 		w.ev = &guess{c: c, scope: sc, lets: map[string]int64{}}
-		bodies := []*Body{&c.script.Body}
-		if sc.block != nil {
-			bodies = append(bodies, sc.body)
-		}
 		of := map[string][]*Step{}
-		for _, b := range bodies {
-			for _, s := range b.Steps {
-				if who := s.Actor.Client; who != "" && !c.mentioned[who] && s.Verb != Cut && s.Verb != Heal {
-					of[who] = append(of[who], s)
-				}
+		for _, s := range c.roots(sc) {
+			if who := s.Actor.Client; who != "" && !c.mentioned[who] && s.Verb != Cut && s.Verb != Heal {
+				of[who] = append(of[who], s)
 			}
 		}
 		for _, steps := range of {
@@ -43,13 +37,13 @@ func (c *checker) afterCrash(runs []*scope) {
 	for s := range WalkSteps(c.script.Steps...) {
 		top[s] = true
 	}
-	c.everyStep(func(s *Step) {
+	for s := range c.script.AllSteps() {
 		in := 1
 		if top[s] {
 			in = len(runs)
 		}
 		if w.dropped[s] == 0 || w.dropped[s] < in {
-			return
+			continue
 		}
 		by, sign := w.by[s], ""
 		if by.step.When.Kind == After {
@@ -61,7 +55,7 @@ func (c *checker) afterCrash(runs []*scope) {
 		}
 		c.fault(CodeAfterCrash, s.Span, quote(s.Actor.Client)+" has crashed by then, so this line does nothing",
 			fmt.Sprintf("It crashes at %s%s (line %d), and %s.", sign, duration.Format(by.said, c.script.Millis), by.step.Span.Start.Line, why), hint)
-	})
+	}
 }
 
 // afterlife finds the steps that are dropped since their client has crashed. It only counts on what is sure: an outcome comes
@@ -80,12 +74,12 @@ func (w *afterlife) walk(steps []*Step, before crash) {
 		if s.When.Kind != After { // the lines of a block do not go on after a restart
 			ups = append(ups, w.restarts(s)...)
 		}
-		if t := w.earliest(s); s.Verb == Crash && s.Maybe == nil && s.When.K == nil && t != unknown {
+		if t := w.ev.earliest(s); s.Verb == Crash && s.Maybe == nil && s.When.K == nil && t != unknown {
 			crashes = append(crashes, crash{t: t, said: t, step: s})
 		}
 	}
 	for _, s := range steps {
-		t := w.earliest(s)
+		t := w.ev.earliest(s)
 		if t == unknown || s.Verb == Restart {
 			continue
 		}
@@ -137,7 +131,7 @@ func (w *afterlife) restarts(s *Step) []revival {
 	switch {
 	case lo == math.MaxInt64:
 		return nil
-	case s.Verb == Restart && s.When.Kind == At && w.earliest(s) != unknown:
+	case s.Verb == Restart && s.When.Kind == At && w.ev.earliest(s) != unknown:
 		return []revival{{lo, lo, s.Row}}
 	}
 	return []revival{{lo, math.MaxInt64, 0}}
@@ -155,14 +149,6 @@ func (w *afterlife) restart(s *Step) int64 {
 			first = min(first, w.restart(in))
 		}
 	}
-	t := max(w.earliest(s), 0)
+	t := max(w.ev.earliest(s), 0)
 	return t + min(first, math.MaxInt64-t)
-}
-
-// earliest is the first tick at which a step can be taken, unknown if the file's own numbers do not say it.
-func (w *afterlife) earliest(s *Step) int64 {
-	if s.When.Kind == Every {
-		return w.ev.value(s.When.From)
-	}
-	return w.ev.value(s.When.At)
 }

@@ -17,22 +17,16 @@ func (c *checker) assumedGrants(sc *scope) {
 	leases, _ := c.word(sc, "leases")
 	w := &holderWalk{guess: guess{c: c, scope: sc, lets: map[string]int64{}}, leases: leases != "off",
 		denied: map[string]denial{}, claimed: map[string]bool{}, owners: map[string]string{}, stalled: map[string]bool{}}
-	bodies := []*Body{&c.script.Body}
-	if sc.block != nil {
-		bodies = append(bodies, sc.body)
-	}
 	var steps []timed
-	for _, b := range bodies {
-		for _, s := range b.Steps {
-			t := w.value(cmp.Or(s.When.At, s.When.From))
-			if t == unknown {
-				return
-			}
-			steps = append(steps, timed{t, s})
+	for _, s := range c.roots(sc) {
+		t := w.earliest(s)
+		if t == unknown {
+			return
 		}
-		for _, e := range b.Expects {
-			w.claimed[e.Client] = w.claimed[e.Client] || e.deniesGrant()
-		}
+		steps = append(steps, timed{t, s})
+	}
+	for _, e := range slices.Concat(c.script.Expects, sc.body.Expects) {
+		w.claimed[e.Client] = w.claimed[e.Client] || e.deniesGrant()
 	}
 	slices.SortFunc(steps, func(a, b timed) int { return cmp.Or(cmp.Compare(a.t, b.t), cmp.Compare(a.step.Row, b.step.Row)) })
 	for _, x := range steps {

@@ -10,18 +10,11 @@ import (
 // lease, and where the schedule shows that it means the delay: by a pause, a condition, a guard, a block for the refusal
 // or a claim about the harm. A line is suspected only if it is so in every scope that runs it.
 func (c *checker) lateLines() {
-	scopes := c.scopes[:1]
-	if len(c.scopes) > 1 {
-		scopes = c.scopes[1:]
-	}
 	known := map[*Step]bool{}
 	var found []*lateLine
-	for _, sc := range scopes[:min(len(scopes), maxSuspectRuns)] {
+	for _, sc := range c.lintedScopes() {
 		w := &lateWalk{guess: guess{c: c, scope: sc, lets: map[string]int64{}}}
-		roots := slices.Clone(c.script.Steps)
-		if sc.block != nil {
-			roots = append(roots, sc.body.Steps...)
-		}
+		roots := c.roots(sc)
 		w.means = c.meansLate(sc, roots)
 		moves := map[string]int{} // by client: what may move a lease of it
 		ownerCheck, _ := c.word(sc, "owner-check")
@@ -99,24 +92,15 @@ func (w *lateWalk) acquire(s *Step, moved bool) {
 			w.lines(o.Steps, s, ttl, 0)
 			continue
 		}
-		for _, b := range o.Steps {
-			w.accept(b)
-		}
+		w.accept(o.Steps...)
 	}
 }
 
-// accept notes that the writes of a line and its blocks are not late, and looks at the acquires among them.
-func (w *lateWalk) accept(s *Step) {
-	if s.Verb.Writes() {
-		w.fine = append(w.fine, s)
-	}
-	if s.Verb == Acquire {
-		w.acquire(s, true)
-		return
-	}
-	for _, o := range s.Outcomes {
-		for _, b := range o.Steps {
-			w.accept(b)
+// accept notes that the writes of some lines and their blocks are not late.
+func (w *lateWalk) accept(steps ...*Step) {
+	for s := range WalkSteps(steps...) {
+		if s.Verb.Writes() {
+			w.fine = append(w.fine, s)
 		}
 	}
 }

@@ -1,8 +1,10 @@
 package dsl
 
 import (
+	"cmp"
 	"fmt"
 	"math"
+	"slices"
 )
 
 // outvoted suspects acquires that ask fewer servers than they need votes in every scope that runs them: they are denied
@@ -93,12 +95,8 @@ func (c *checker) numberSet(sc *scope, name string) (n int64, set bool) {
 	if _, swept := c.word(sc, name); swept {
 		return unknown, true
 	}
-	for _, at := range [...]*scope{sc, c.scopes[0]} {
-		if s := at.settings[name]; s != nil && s.Value.Word == "" {
-			return (&guess{c: c, scope: sc, lets: map[string]int64{}}).value(s.Value.Expr), true
-		} else if s != nil {
-			return 0, false
-		}
+	if s := cmp.Or(sc.settings[name], c.scopes[0].settings[name]); s != nil && s.Value.Word == "" {
+		return (&guess{c: c, scope: sc, lets: map[string]int64{}}).value(s.Value.Expr), true
 	}
 	return 0, false
 }
@@ -124,10 +122,8 @@ func serversIn(list []ServerRange) int {
 // expectsDenial tells whether the file says that an acquire is denied.
 func (c *checker) expectsDenial(s *Step) bool {
 	for _, o := range s.Outcomes {
-		for _, w := range o.Words {
-			if w == "denied" {
-				return true
-			}
+		if slices.Contains(o.Words, "denied") {
+			return true
 		}
 	}
 	for _, sc := range c.scopes {

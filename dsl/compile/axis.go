@@ -270,9 +270,6 @@ func blockAxes(s *dsl.Script, b *dsl.Block, bodies []*dsl.Body, over []setValue,
 	// A scope in which the swept names vary tells which names a bound may use, and their values.
 	sc := newScope(bodies, axes, over)
 	ev := newEvaluator(sc, &faultList{quiet: true}) // what is wrong with them is reported with the plan
-	sc.sort()
-	ev.compileNodes()
-	ev.settle(ev.sc.fixed, nil)
 	for i, a := range b.Axes {
 		ax := &axes[i]
 		if j := slices.IndexFunc(over, func(o setValue) bool { return o.name == a.Name }); j >= 0 {
@@ -329,10 +326,7 @@ func axisValues(a *dsl.Axis, millis bool, ev *evaluator, room axisRoom, faults *
 			continue
 		}
 		lo := number(item.Lo, 0)
-		hi := lo
-		if item.Hi != nil {
-			hi = number(item.Hi, 0)
-		}
+		hi := number(item.Hi, lo)
 		if bad {
 			continue
 		}

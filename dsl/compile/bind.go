@@ -71,7 +71,7 @@ func (p *Plan) Binder() *Binder {
 		b.gone = make([]bool, len(p.proto.gone))
 		b.prog.Roots = slices.Clone(b.prog.Roots)
 		b.prog.ServerIDs = slices.Clone(b.prog.ServerIDs)
-		b.evaluator.exclude = func(legal dsl.Expr) string { return b.exclude("", b.here(), legal) }
+		b.evaluator.exclude = func(legal dsl.Expr) advice { return b.exclude("", b.here(), legal) }
 	}
 	b.faults.where = b.where
 	return b
@@ -251,17 +251,17 @@ func (b *Binder) outOfRange(f *field, n int64) {
 	}
 	got := duration.Format(n, millis)
 	if n > int64(hi) {
-		b.faults.add(code, f.at, fmt.Sprintf("%s is %s, but may be at most %s", name, got, duration.Format(hi, millis)), "", b.bound("", f, "<=", hi))
+		b.faults.advise(code, f.at, fmt.Sprintf("%s is %s, but may be at most %s", name, got, duration.Format(hi, millis)), "", b.bound("", f, "<=", hi))
 		return
 	}
-	b.faults.add(code, f.at, fmt.Sprintf("%s is %s, but must be %s or more", name, got, duration.Format(lo, millis)), "", b.bound(hint, f, ">=", lo))
+	b.faults.advise(code, f.at, fmt.Sprintf("%s is %s, but must be %s or more", name, got, duration.Format(lo, millis)), "", b.bound(hint, f, ">=", lo))
 }
 
 // bound is the hint for a number of a step that violates a bound. If the number is the same in all members, no "where"
 // helps.
-func (b *Binder) bound(otherwise string, f *field, o string, n engine.Tick) string {
+func (b *Binder) bound(otherwise string, f *field, o string, n engine.Tick) advice {
 	if !b.varies(f.code) {
-		return otherwise
+		return advice{hint: otherwise}
 	}
 	return b.exclude(otherwise, []int32{f.step}, compare(f.expr, o, quantity(int64(n), b.prog.Millis && f.kind.IsTime())))
 }
@@ -301,7 +301,7 @@ func (b *Binder) claimed(c code, e dsl.Expr, hi int64, millis bool) int64 {
 		if n > hi {
 			legal = compare(e, "<=", quantity(hi, millis))
 		}
-		b.faults.add(dsl.CodeStepNumber, e.Span(), fmt.Sprintf("the claim's number is %s, but must be from 0 to %s", duration.Format(n, millis), duration.Format(hi, millis)), "", b.exclude("", nil, legal))
+		b.faults.advise(dsl.CodeStepNumber, e.Span(), fmt.Sprintf("the claim's number is %s, but must be from 0 to %s", duration.Format(n, millis), duration.Format(hi, millis)), "", b.exclude("", nil, legal))
 	}
 	return n
 }

@@ -20,7 +20,7 @@ func (b *Binder) checkSettings() {
 	b.checkPlaces()
 	servers := b.slots[setServers]
 	if q := b.slots[setQuorum]; b.good[setQuorum] && q > servers {
-		b.faults.add(dsl.CodeQuorumRange, b.sc.nodes[setQuorum].span, fmt.Sprintf("the quorum is %d, and servers is %d", q, servers),
+		b.faults.advise(dsl.CodeQuorumRange, b.sc.nodes[setQuorum].span, fmt.Sprintf("the quorum is %d, and servers is %d", q, servers),
 			"No acquire could ever be granted. The quorum is counted over all servers.", b.exclude("write `quorum majority`, or a smaller number", nil, compare(setting(setQuorum), "<=", setting(setServers))))
 	}
 	if servers >= int64(b.plan.highest) {
@@ -28,7 +28,7 @@ func (b *Binder) checkSettings() {
 	}
 	for _, r := range b.plan.servers {
 		if int64(r.hi) > servers {
-			b.faults.add(dsl.CodeServerBeyond, r.at, fmt.Sprintf("there is no server s%d", r.hi), fmt.Sprintf("The servers are s1 to s%d.", servers),
+			b.faults.advise(dsl.CodeServerBeyond, r.at, fmt.Sprintf("there is no server s%d", r.hi), fmt.Sprintf("The servers are s1 to s%d.", servers),
 				b.exclude("set servers to more, or name another one", nil, compare(setting(setServers), ">=", num(int64(r.hi)))))
 		}
 	}
@@ -161,7 +161,7 @@ func (b *Binder) checkSchedule() engine.Tick {
 		final := s.At + b.reach(s.Hole)
 		if c.src.When.K != nil {
 			if s.Last < s.At {
-				b.faults.add(dsl.CodeEmptyEvery, c.src.When.To.Span(), fmt.Sprintf("from %s to %s is empty", b.time(s.At), b.time(s.Last)), "The line would never be done.",
+				b.faults.advise(dsl.CodeEmptyEvery, c.src.When.To.Span(), fmt.Sprintf("from %s to %s is empty", b.time(s.At), b.time(s.Last)), "The line would never be done.",
 					b.exclude("", []int32{c.step}, compare(c.src.When.To, ">=", firstTick(c.src))))
 				b.bad[c.step] = true
 				continue
@@ -170,7 +170,7 @@ func (b *Binder) checkSchedule() engine.Tick {
 			final = s.At + engine.Tick(n)*s.K
 			firings += n + 1
 			if firings > MaxFirings {
-				b.faults.add(dsl.CodeLimit, c.src.Span, fmt.Sprintf("the \"every\" lines fire more than %d times", MaxFirings), "", b.tooMany(i))
+				b.faults.advise(dsl.CodeLimit, c.src.Span, fmt.Sprintf("the \"every\" lines fire more than %d times", MaxFirings), "", b.tooMany(i))
 				b.bad[c.step] = true
 				continue
 			}
@@ -200,7 +200,7 @@ func (b *Binder) addPause(c *stepCheck, s *engine.Step, final engine.Tick) {
 		w.end = s.At + s.PauseUntil
 	case s.PauseUntil < final:
 		b.pickLast(s)
-		b.faults.add(dsl.CodePauseEnd, c.src.Until.Span, fmt.Sprintf("the pause starts at %s and would end before that, at %s", b.time(final), b.time(s.PauseUntil)), "",
+		b.faults.advise(dsl.CodePauseEnd, c.src.Until.Span, fmt.Sprintf("the pause starts at %s and would end before that, at %s", b.time(final), b.time(s.PauseUntil)), "",
 			b.exclude("", []int32{c.step}, compare(c.src.Until.Expr, ">=", lastTick(c.src))))
 		b.pickLate(s.Hole, -1)
 		return
@@ -366,7 +366,7 @@ func (b *Binder) paused(c *stepCheck, s *engine.Step, pause *stepCheck, start, e
 		detail = fmt.Sprintf("The pause of line %d starts at %s, and %s executes nothing in it.", pause.src.Span.Start.Line, b.time(start), client)
 		hint = fmt.Sprintf("move the step before the pause, or to a tick at which %s is up again", client)
 	}
-	b.faults.add(dsl.CodeInsidePause, c.src.Span, fmt.Sprintf("%s is paused at %s", client, b.instant(s.At)), detail,
+	b.faults.advise(dsl.CodeInsidePause, c.src.Span, fmt.Sprintf("%s is paused at %s", client, b.instant(s.At)), detail,
 		b.exclude(hint, []int32{c.step, pause.step}, beside(c.src, pause.src, b.prog.Millis)...))
 }
 
@@ -381,7 +381,7 @@ func (b *Binder) checkMessages(c *stepCheck, s *engine.Step, final engine.Tick) 
 				what = "the answer would be heard"
 			}
 			b.pickLast(s)
-			b.faults.add(dsl.CodeMessageOrder, c.src.Messages[k].Span, fmt.Sprintf("%s at %s, before it is sent at %s", what, b.time(m.At), b.time(final)), "",
+			b.faults.advise(dsl.CodeMessageOrder, c.src.Messages[k].Span, fmt.Sprintf("%s at %s, before it is sent at %s", what, b.time(m.At), b.time(final)), "",
 				b.exclude("", []int32{c.step}, compare(c.src.Messages[k].When.Expr, ">=", lastTick(c.src))))
 			b.pickLate(s.Hole, -1)
 			return
@@ -413,7 +413,7 @@ func (b *Binder) checkMessages(c *stepCheck, s *engine.Step, final engine.Tick) 
 			if land.Plus {
 				b.pickLast(s)
 			}
-			b.faults.add(dsl.CodeMessageOrder, c.src.Messages[p.reply].Span, "the answer would be heard before the request lands",
+			b.faults.advise(dsl.CodeMessageOrder, c.src.Messages[p.reply].Span, "the answer would be heard before the request lands",
 				fmt.Sprintf("It is heard at %s and lands at %s.", b.offset(heard, land.Plus && reply.Plus), b.offset(lands, land.Plus && reply.Plus)), b.heardFirst(c, p, land.Plus, reply.Plus))
 			b.pickLate(s.Hole, -1)
 			return

@@ -116,15 +116,9 @@ func sources(s *dsl.Script) []engine.Source {
 }
 
 func lines(b *dsl.Body) int {
-	return len(b.Settings) + len(b.Lets) + len(b.Expects) + len(b.Asks) + steps(b.Steps)
-}
-
-func steps(list []*dsl.Step) int {
-	n := len(list)
-	for _, s := range list {
-		for _, o := range s.Outcomes {
-			n += steps(o.Steps)
-		}
+	n := len(b.Settings) + len(b.Lets) + len(b.Expects) + len(b.Asks)
+	for range dsl.WalkSteps(b.Steps...) {
+		n++
 	}
 	return n
 }
@@ -194,10 +188,7 @@ func (u *Unit) newPlan(b *dsl.Block, kind dsl.BlockKind, axes []Axis, f *faultLi
 		}
 	}
 	p.sc.script = u.Script
-	p.sc.sort()
 	ev := newEvaluator(p.sc, f)
-	ev.compileNodes()
-	ev.settle(ev.sc.fixed, nil)
 	if kind == dsl.ExploreBlock {
 		p.family = newFamily(holes, ev, &u.room, f)
 	}

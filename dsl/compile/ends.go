@@ -18,12 +18,8 @@ func (b *Binder) checkEnds() {
 		case c.src.Wait != nil:
 			until, word = c.src.Wait.Until, "wait"
 		}
-		first := c.src.When.At
-		if c.src.When.Kind == dsl.Every {
-			first = c.src.When.From
-		}
 		s := &b.prog.Steps[c.step]
-		if !c.root || until.Expr == nil || until.Plus || s.RetryUntil >= s.At || b.bad[c.step] || b.sc.exprVaries(first) || b.sc.exprVaries(until.Expr) {
+		if !c.root || until.Expr == nil || until.Plus || s.RetryUntil >= s.At || b.bad[c.step] || b.sc.exprVaries(firstTick(c.src)) || b.sc.exprVaries(until.Expr) {
 			continue
 		}
 		b.faults.warn(dsl.CodeNoEffect, until.Span, fmt.Sprintf("`%s` has no effect: it ends at %s, before the acquire at %s", word, b.time(s.RetryUntil), b.time(s.At)),

@@ -17,22 +17,31 @@ type evaluator struct {
 	faults  *faultList
 	outside []int32 // the settings whose numbers are out of range; only "where" may compare them
 	// exclude gives the hint for a number that is wrong in a member of a family unless a condition holds; nil elsewhere.
-	exclude func(legal dsl.Expr) string
+	exclude func(legal dsl.Expr) advice
 }
 
 // hint is what exclude gives, if there is a condition.
-func (ev *evaluator) hint(legal dsl.Expr) string {
+func (ev *evaluator) hint(legal dsl.Expr) advice {
 	if ev.exclude == nil || legal == nil {
-		return ""
+		return advice{}
 	}
 	return ev.exclude(legal)
 }
 
+// newEvaluator compiles the names of a scope, and computes those that are the same in every cell.
 func newEvaluator(sc *scope, faults *faultList) *evaluator {
-	return &evaluator{
+	ev := &evaluator{
 		sc: sc, cb: &codebook{divided: map[int32]dsl.Expr{}}, faults: faults,
 		slots: make([]int64, len(sc.nodes)), good: make([]bool, len(sc.nodes)),
 	}
+	sc.sort()
+	for i := range sc.nodes {
+		if n := &sc.nodes[i]; n.from == byExpr {
+			n.code = ev.add(n.expr)
+		}
+	}
+	ev.settle(sc.fixed, nil)
+	return ev
 }
 
 // fork gives an evaluator that shares the code and starts from the same values.
@@ -78,20 +87,12 @@ func (ev *evaluator) eval(c code) (int64, bool) {
 	v, fault, at := ev.cb.run(c, ev.slots, ev.good, ev.stack)
 	switch fault {
 	case mathByZero:
-		ev.faults.add(dsl.CodeDivisionByZero, ev.cb.spans[at], "division by zero", "", ev.hint(ev.cb.divided[at]))
+		ev.faults.advise(dsl.CodeDivisionByZero, ev.cb.spans[at], "division by zero", "", ev.hint(ev.cb.divided[at]))
 	case mathOverflow:
 		ev.faults.add(dsl.CodeOverflow, ev.cb.spans[at], "the number is too large",
 			"Numbers are integers from -9223372036854775808 to 9223372036854775807.", "")
 	}
 	return v, fault == mathFine
-}
-
-func (ev *evaluator) compileNodes() {
-	for i := range ev.sc.nodes {
-		if n := &ev.sc.nodes[i]; n.from == byExpr {
-			n.code = ev.add(n.expr)
-		}
-	}
 }
 
 // settle computes the names of an order of computation.
@@ -123,7 +124,7 @@ func (ev *evaluator) name(i int32, cell []int64) {
 			if i == setQuorum {
 				code = dsl.CodeQuorumRange
 			}
-			ev.faults.add(code, n.span, summary, "", cmp.Or(ev.hint(settingBound(n, i, v, ev.sc.script.Millis)), settingHint(i, v, ev.sc.script.Millis)))
+			ev.faults.advise(code, n.span, summary, "", cmp.Or(ev.hint(settingBound(n, i, v, ev.sc.script.Millis)), advice{hint: settingHint(i, v, ev.sc.script.Millis)}))
 			ev.outside = append(ev.outside, i)
 			ok = false
 		}

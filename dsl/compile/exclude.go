@@ -17,10 +17,10 @@ const maxOffer = 1000
 // holds, or from which one of the steps is absent. The comparisons are false in the member that is looked at, so those
 // that are the same in every member say nothing and are left out. Outside a family, and where the fault does not depend on
 // the choices, the hint is otherwise.
-func (b *Binder) exclude(otherwise string, steps []int32, legal ...dsl.Expr) string {
+func (b *Binder) exclude(otherwise string, steps []int32, legal ...dsl.Expr) advice {
 	f := b.plan.family
 	if f == nil {
-		return otherwise
+		return advice{hint: otherwise}
 	}
 	var words []string
 	for _, l := range f.lines {
@@ -29,7 +29,7 @@ func (b *Binder) exclude(otherwise string, steps []int32, legal ...dsl.Expr) str
 		}
 		hole := &f.holes[l.hole]
 		if _, named := b.sc.maybes[hole.Name]; !named {
-			return fmt.Sprintf("name line %d first, with `maybe NAME`, so that `where` can leave these members out", hole.Line)
+			return advice{hint: fmt.Sprintf("name line %d first, with `maybe NAME`, so that `where` can leave these members out", hole.Line)}
 		}
 		words = append(words, hole.Name+" == 0")
 	}
@@ -38,18 +38,18 @@ func (b *Binder) exclude(otherwise string, steps []int32, legal ...dsl.Expr) str
 			continue
 		}
 		if line := unnamedHole(e); line > 0 {
-			return fmt.Sprintf("name the hole of line %d first, with `let NAME = any …`, so that `where` can leave these members out", line)
+			return advice{hint: fmt.Sprintf("name the hole of line %d first, with `let NAME = any …`, so that `where` can leave these members out", line)}
 		}
 		words = append(words, exprText(e, 0))
 	}
 	line := "`where " + strings.Join(words, " or ") + "`"
 	switch {
 	case len(words) == 0 || len(line) > maxOffer:
-		return otherwise
+		return advice{hint: otherwise}
 	case b.plan.Name == "":
-		return "add an explore block and leave these members out with " + line
+		return advice{"add an explore block and leave these members out with " + line, line}
 	}
-	return "leave these members out with " + line
+	return advice{"leave these members out with " + line, line}
 }
 
 // unnamedHole gives the line of a hole that stands in a formula, which "where" cannot name; 0 for none.
@@ -204,9 +204,9 @@ func (b *Binder) unnamedEvery(upTo int) []int32 {
 }
 
 // tooMany is the hint for "every" lines that fire too often, up to a check.
-func (b *Binder) tooMany(upTo int) string {
+func (b *Binder) tooMany(upTo int) advice {
 	if b.plan.family == nil {
-		return ""
+		return advice{}
 	}
 	return b.exclude("", b.unnamedEvery(upTo), compare(b.firings(upTo), "<=", num(MaxFirings)))
 }
@@ -237,9 +237,9 @@ func (b *Binder) here() []int32 {
 
 // heardFirst is the hint for an answer that is heard before its request lands. No "where" can ask which servers a message
 // is about.
-func (b *Binder) heardFirst(c *stepCheck, p messagePair, landPlus, replyPlus bool) string {
+func (b *Binder) heardFirst(c *stepCheck, p messagePair, landPlus, replyPlus bool) advice {
 	if c.open {
-		return ""
+		return advice{}
 	}
 	lands, heard := num(0), c.src.Messages[p.reply].When.Expr
 	if p.arrive != engine.None {

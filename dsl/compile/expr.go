@@ -3,6 +3,7 @@ package compile
 import (
 	"fmt"
 	"math"
+	"slices"
 
 	"dlock/dsl"
 	"dlock/internal/source/duration"
@@ -69,36 +70,13 @@ func (cb *codebook) put(o op, arg int64, at dsl.Span) int {
 	return len(cb.ins) - 1
 }
 
-func binaryOp(word string) op {
-	switch word {
-	case "+":
-		return opAdd
-	case "-":
-		return opSub
-	case "*":
-		return opMul
-	case "/":
-		return opDiv
-	case "%":
-		return opMod
-	case "==":
-		return opEq
-	case "!=":
-		return opNe
-	case "<":
-		return opLt
-	case "<=":
-		return opLe
-	case ">":
-		return opGt
-	case ">=":
-		return opGe
-	case "and":
-		return opAnd
-	default:
-		return opOr
-	}
+var binaryWords = [...]string{
+	opAdd: "+", opSub: "-", opMul: "*", opDiv: "/", opMod: "%",
+	opEq: "==", opNe: "!=", opLt: "<", opLe: "<=", opGt: ">", opGe: ">=",
+	opAnd: "and", opOr: "or",
 }
+
+func binaryOp(word string) op { return op(slices.Index(binaryWords[:], word)) }
 
 // emit appends the code of e; depth is the height of the stack once e is on it.
 func (cb *codebook) emit(e dsl.Expr, slot resolver, depth int) {
@@ -161,19 +139,14 @@ func (cb *codebook) emit(e dsl.Expr, slot resolver, depth int) {
 
 // leaves calls f for every name and every hole in e; the names that bound a hole are not among them.
 func leaves(e dsl.Expr, f func(leaf dsl.Expr)) {
-	switch e := e.(type) {
-	case *dsl.Ref, *dsl.Any:
-		f(e)
-	case *dsl.Unary:
-		leaves(e.X, f)
-	case *dsl.Binary:
-		leaves(e.X, f)
-		leaves(e.Y, f)
-	case *dsl.Call:
-		for _, a := range e.Args {
-			leaves(a, f)
+	dsl.WalkExpr(e, func(e dsl.Expr) bool {
+		switch e.(type) {
+		case *dsl.Ref, *dsl.Any:
+			f(e)
+			return false
 		}
-	}
+		return true
+	})
 }
 
 // mathFault is what can go wrong in an expression.

@@ -30,6 +30,13 @@ func (f *faultList) add(code string, at dsl.Span, summary, detail, hint string) 
 	f.put(dsl.Diagnostic{Code: code, Summary: summary, Detail: detail, Hint: hint, Span: at})
 }
 
+// advice is a hint with its dsl.Diagnostic.Snippet.
+type advice struct{ hint, snippet string }
+
+func (f *faultList) advise(code string, at dsl.Span, summary, detail string, a advice) {
+	f.put(dsl.Diagnostic{Code: code, Summary: summary, Detail: detail, Hint: a.hint, Snippet: a.snippet, Span: at})
+}
+
 func (f *faultList) warn(code string, at dsl.Span, summary, detail, hint string) {
 	f.put(dsl.Diagnostic{Code: code, Severity: dsl.Warning, Summary: summary, Detail: detail, Hint: hint, Span: at})
 }

@@ -112,10 +112,7 @@ func numberValues(h *dsl.Hole, ev *evaluator, room axisRoom, faults *faultList) 
 	for i := range h.Items {
 		it := &h.Items[i]
 		lo := number(it.Lo, 0)
-		hi := lo
-		if it.Hi != nil {
-			hi = number(it.Hi, 0)
-		}
+		hi := number(it.Hi, lo)
 		if !ok {
 			return nil, false
 		}
@@ -215,20 +212,17 @@ func stepParts(s *dsl.Step, f func(dsl.Expr), hole func(*dsl.Hole)) {
 			}
 		}
 	}
-	for _, e := range stepfield.Formulas(s) {
-		f(e)
-	}
-	for i := range s.Messages {
-		f(s.Messages[i].When.Expr)
-		servers(s.Messages[i].Servers)
-	}
-	servers(s.Actor.Servers)
-	servers(s.On)
-	servers(s.From)
-	for _, o := range s.Outcomes {
-		for _, in := range o.Steps {
-			stepParts(in, f, hole)
+	for s := range dsl.WalkSteps(s) {
+		for _, e := range stepfield.Formulas(s) {
+			f(e)
 		}
+		for i := range s.Messages {
+			f(s.Messages[i].When.Expr)
+			servers(s.Messages[i].Servers)
+		}
+		servers(s.Actor.Servers)
+		servers(s.On)
+		servers(s.From)
 	}
 }
 

@@ -113,8 +113,5 @@ func choices(s *dsl.Script, b *dsl.Block, h *dsl.Hole, name string, over []setVa
 	others := slices.DeleteFunc(slices.Clone(over), func(v setValue) bool { return v.name == name })
 	quiet := &faultList{quiet: true}
 	ev := newEvaluator(newScope(bodies, axes, others), quiet)
-	ev.sc.sort()
-	ev.compileNodes()
-	ev.settle(ev.sc.fixed, nil)
 	return numberValues(h, ev, axisRoom{MaxCells, new(bool)}, quiet)
 }

@@ -43,7 +43,7 @@ func (b *Binder) checkPlaces() {
 				continue
 			}
 			if permits > 1 {
-				b.faults.add(dsl.CodeSharedPermits, s.at, fmt.Sprintf("a lock with %d permits cannot be shared", permits),
+				b.faults.advise(dsl.CodeSharedPermits, s.at, fmt.Sprintf("a lock with %d permits cannot be shared", permits),
 					"Permits say how many may have the lock. `shared` says that any number may, but nobody beside one who has it alone.",
 					b.exclude("delete `shared`, or give the lock one permit", []int32{s.step}, compare(setting(setPermits), "==", num(1))))
 			}

@@ -48,7 +48,7 @@ func (b *Binder) checkQueue(lock int32) {
 		if b.plan.highest > 1 {
 			hint = "write `tokens ordered`"
 		}
-		b.faults.add(dsl.CodeQueue, at, "nothing orders the queue", "Several servers that count for themselves do not agree on who came first.",
+		b.faults.advise(dsl.CodeQueue, at, "nothing orders the queue", "Several servers that count for themselves do not agree on who came first.",
 			b.exclude(hint, nil, compare(setting(setServers), "==", num(1))))
 	}
 	if !set.JudgesQueue() {

@@ -78,21 +78,16 @@ func (r *rest) sound(at dsl.Span) bool { return !r.faulty[at.Start.Line] }
 // known tells whether an expression needs no name that is lost.
 func (r *rest) known(e dsl.Expr) bool {
 	ok := true
-	if e != nil {
-		leaves(e, func(leaf dsl.Expr) {
-			if ref, is := leaf.(*dsl.Ref); is && r.lost[ref.Name] {
-				ok = false
-			}
-		})
-	}
+	leaves(e, func(leaf dsl.Expr) {
+		if ref, is := leaf.(*dsl.Ref); is && r.lost[ref.Name] {
+			ok = false
+		}
+	})
 	return ok
 }
 
 func (r *rest) loseLets(s *dsl.Script) {
-	bodies := []*dsl.Body{&s.Body}
-	for _, b := range s.Blocks {
-		bodies = append(bodies, &b.Body)
-	}
+	bodies := s.Bodies()
 	have := map[string]bool{}
 	for more := true; more; {
 		more = false
@@ -120,9 +115,6 @@ func (r *rest) loseLets(s *dsl.Script) {
 }
 
 func (r *rest) loseUnknown(e dsl.Expr, have map[string]bool) {
-	if e == nil {
-		return
-	}
 	leaves(e, func(leaf dsl.Expr) {
 		if ref, is := leaf.(*dsl.Ref); is && !ref.Setting && !have[ref.Name] {
 			r.lost[ref.Name] = true

@@ -308,7 +308,7 @@ func parseOverride(s *dsl.Script, o Override, lets, maybes []string) (v setValue
 func letNames(s *dsl.Script) []string {
 	var names []string
 	seen := map[string]bool{}
-	add := func(b *dsl.Body) {
+	for _, b := range s.Bodies() {
 		for _, l := range b.Lets {
 			if !seen[l.Name] {
 				seen[l.Name] = true
@@ -316,26 +316,18 @@ func letNames(s *dsl.Script) []string {
 			}
 		}
 	}
-	add(&s.Body)
-	for _, b := range s.Blocks {
-		add(&b.Body)
-	}
 	return names
 }
 
 // maybeNames lists the names of the lines that may be there, in file order.
 func maybeNames(s *dsl.Script) []string {
 	var names []string
-	add := func(b *dsl.Body) {
+	for _, b := range s.Bodies() {
 		for _, st := range b.Steps {
 			if st.Maybe != nil && st.Maybe.Name != "" {
 				names = append(names, st.Maybe.Name)
 			}
 		}
-	}
-	add(&s.Body)
-	for _, b := range s.Blocks {
-		add(&b.Body)
 	}
 	return names
 }

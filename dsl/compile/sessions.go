@@ -100,10 +100,11 @@ func (b *Binder) neverOpened(c *stepCheck, s *engine.Step) {
 			}
 		}
 	}
+	remedy := advice{hint: hint}
 	if len(legal) > 0 {
-		hint = b.exclude(hint, []int32{c.step}, legal...)
+		remedy = b.exclude(hint, []int32{c.step}, legal...)
 	}
-	b.faults.add(dsl.CodeEarlySession, c.src.Span, "no line opens the session that this needs", "", hint)
+	b.faults.advise(dsl.CodeEarlySession, c.src.Span, "no line opens the session that this needs", "", remedy)
 }
 
 // needsSession tells whether a step is about a session that is open.
@@ -132,8 +133,8 @@ func (b *Binder) usedEarly(c *stepCheck, s *engine.Step, late *opening) {
 	if first == s.At {
 		detail, hint = "Within a tick the lines of the file are done from top to bottom.", "write it below the line that opens the session"
 	}
-	b.faults.add(dsl.CodeEarlySession, c.src.Span, fmt.Sprintf("the session that this needs is opened at %s, on line %d", b.time(first), line), detail,
-		b.exclude(hint, []int32{c.step, late.check.step}, compare(lineTick(c.src), ">=", lineTick(b.rootOf(late)))))
+	b.faults.advise(dsl.CodeEarlySession, c.src.Span, fmt.Sprintf("the session that this needs is opened at %s, on line %d", b.time(first), line), detail,
+		b.exclude(hint, []int32{c.step, late.check.step}, compare(firstTick(c.src), ">=", firstTick(b.rootOf(late)))))
 	b.pickLate(open.Hole, -1)
 }
 
@@ -145,12 +146,4 @@ func (b *Binder) rootOf(o *opening) *dsl.Step {
 		}
 	}
 	return o.check.src
-}
-
-// lineTick is the first tick of a line of the schedule.
-func lineTick(s *dsl.Step) dsl.Expr {
-	if s.When.Kind == dsl.Every {
-		return s.When.From
-	}
-	return s.When.At
 }

@@ -242,14 +242,7 @@ func (sh *shaper) step(s *dsl.Step, i, client int32) {
 		out.Guards |= engine.GuardBefore
 	}
 
-	switch {
-	case len(s.Actor.Servers) > 0:
-		sh.servers(s.Actor.Servers, &out.Servers, serverList{step: i, message: engine.None})
-	case len(s.From) > 0:
-		sh.servers(s.From, &out.Servers, serverList{step: i, message: engine.None})
-	default:
-		sh.servers(s.On, &out.Servers, serverList{step: i, message: engine.None})
-	}
+	sh.servers(slices.Concat(s.Actor.Servers, s.From, s.On), &out.Servers, serverList{step: i, message: engine.None}) // a step has at most one
 	messages := engine.Span{Lo: int32(len(sh.prog.Messages))}
 	for k := range s.Messages {
 		m := &s.Messages[k]

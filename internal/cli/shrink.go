@@ -14,6 +14,7 @@ import (
 	"dlock/internal/analysis/shrink"
 	"dlock/internal/report/words"
 	"dlock/internal/source/display"
+	"dlock/internal/study"
 	"dlock/internal/study/selection"
 )
 
@@ -72,7 +73,7 @@ func (a *app) shrink(ctx context.Context, s *source, o shrink.Options, out strin
 	bar.stop()
 	var unbroken *shrink.UnbrokenError
 	var limit *shrink.LimitError
-	var bad *shrink.ScriptError
+	var bad *study.ScriptError
 	switch {
 	case errors.As(err, &unbroken):
 		return failf(refuted, "%s", notBroken(s.name, o.Keep, unbroken))

@@ -71,20 +71,19 @@ func diagnostic(p *page.Page, d *dsl.Diagnostic, sources map[string][]byte, on p
 		p.Para(page.Say(d.Detail))
 	}
 	if d.Hint != "" {
-		hint(p, "hint: "+d.Hint, on)
+		hint(p, d, on)
 	}
 }
 
-// hint adds a hint. A `where` line at its end is there to be copied: it stands on a line of its own, in one piece,
-// unless all of the hint fits on one.
-func hint(p *page.Page, text string, on page.Terminal) {
-	before, where, ok := strings.Cut(text, " `where ")
-	if !ok || !strings.HasSuffix(where, "`") || page.Width(text) <= on.Room() {
+// hint adds a hint. Its snippet stands on a line of its own, in one piece, unless all of the hint fits on one.
+func hint(p *page.Page, d *dsl.Diagnostic, on page.Terminal) {
+	text := "hint: " + d.Hint
+	if d.Snippet == "" || page.Width(text) <= on.Room() {
 		p.Hint(page.Say(text))
 		return
 	}
-	p.Hint(page.Say(before))
-	p.Draw(page.Say("      `where " + where))
+	p.Hint(page.Say(strings.TrimSuffix(text, " "+d.Snippet)))
+	p.Draw(page.Say("      " + d.Snippet))
 }
 
 // tabColumns is what a tab becomes in an excerpt: the caret's place must not depend on a terminal's tab stops.

@@ -55,7 +55,8 @@ func TestOfferedWhereIsOneLine(t *testing.T) {
 		3:  "  hint: leave these members out with `where x == 1 or x == 1 or x == 1`",
 		30: "  hint: leave these members out with\n        `where x == 1" + strings.Repeat(" or x == 1", 29) + "`",
 	} {
-		d := dsl.Diagnostic{Code: "D205", Summary: "A is paused at tick 2", Hint: "leave these members out with `where x == 1" + strings.Repeat(" or x == 1", terms-1) + "`"}
+		line := "`where x == 1" + strings.Repeat(" or x == 1", terms-1) + "`"
+		d := dsl.Diagnostic{Code: "D205", Summary: "A is paused at tick 2", Hint: "leave these members out with " + line, Snippet: line}
 		got := reporttest.Text(t, func(w io.Writer) error { return Diagnostics(w, dsl.Diagnostics{d}, nil, page.Terminal{}) })
 		if !strings.Contains(got, "\n"+want+"\n") {
 			t.Errorf("%s\nwant\n%s", got, want)

@@ -10,8 +10,8 @@ import (
 	"dlock/internal/sim/rerun"
 )
 
-// cutoff returns what the horizon cut off a run of b's program; nil if nothing that matters. covered is the result of b.ExtendHorizon.
-func cutoff(b *compile.Binder, covered bool, rec *engine.Record, rep *audit.Report) *rerun.Cutoff {
+// CutoffOf returns what the horizon cut off a run of b's program; nil if nothing that matters. covered is the result of b.ExtendHorizon.
+func CutoffOf(b *compile.Binder, covered bool, rec *engine.Record, rep *audit.Report) *rerun.Cutoff {
 	switch {
 	case b.SetsHorizon():
 		return cmp.Or(rerun.CheckHorizon(rec, rep, b.LastClaimTick()), rerun.Unsettled(rec))
@@ -49,7 +49,7 @@ func (w *worker) noteCutoff(i int64) {
 	if w.tally.cut != nil {
 		return
 	}
-	if c := cutoff(w.binder, w.covered, &w.rec, &w.rep); c != nil {
+	if c := CutoffOf(w.binder, w.covered, &w.rec, &w.rep); c != nil {
 		w.tally.cut = &CutCell{At: w.at(i), Cutoff: c, index: i}
 	}
 }

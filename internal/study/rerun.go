@@ -5,7 +5,6 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
-	"dlock/internal/sim/horizon"
 	"dlock/internal/sim/rerun"
 )
 
@@ -34,25 +33,15 @@ func (r *Run) FalseClaims(again *Run) []int {
 // Rerun runs p, a changed copy of r's program, and returns the cost too. A default horizon grows as it would if the file had the change.
 // The run is nil if it does not end within the engine's limits.
 func (r *Run) Rerun(p *engine.Program) (again *Run, cost int64) {
-	play := func(p *engine.Program) *Run {
-		rec := engine.Run(p)
-		out := &Run{Name: r.Name, Line: r.Line, Record: rec, Audit: audit.Judge(rec)}
-		cost += rerun.Cost(rec, out.Audit)
-		return out
-	}
-	again = play(p)
 	fixed := r.SetsHorizon || r.familySetsHorizon || r.Cutoff != nil
-	if !fixed && !again.Inconclusive() && horizon.Reached(again.Record) {
-		// The first record is dropped even if the horizon stays, since the simulation for the horizon needs as much memory.
-		h, covered := horizon.Default(p, 0)
-		if !covered {
-			return nil, cost + rerun.MaxCost
-		}
-		again = play(horizon.With(p, max(h, p.Settings.Horizon)))
-		cost += rerun.HorizonCost(again.Record, again.Audit)
+	rec, rep, extra := rerun.Cover(p, fixed, func(p *engine.Program) (*engine.Record, *audit.Report) {
+		rec := engine.Run(p)
+		rep := audit.Judge(rec)
+		cost += rerun.Cost(rec, rep)
+		return rec, rep
+	})
+	if rec != nil {
+		again = &Run{Name: r.Name, Line: r.Line, Record: rec, Audit: rep}
 	}
-	if again.Inconclusive() {
-		return nil, cost
-	}
-	return again, cost
+	return again, cost + extra
 }

@@ -346,7 +346,7 @@ func judged(p *compile.Plan, b *compile.Binder, prog *engine.Program, room bool)
 		r.Record = &engine.Record{Program: prog, Tokens: make([]int64, prog.LockCount()*len(prog.Clients)), Final: engine.None, Limit: engine.LimitEvents}
 	}
 	r.Audit = audit.Judge(r.Record)
-	r.Cutoff = cutoff(b, covered, r.Record, r.Audit)
+	r.Cutoff = CutoffOf(b, covered, r.Record, r.Audit)
 	return r
 }
 

@@ -7,6 +7,7 @@ import (
 	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/source/numbers"
+	"dlock/internal/source/stepfield"
 )
 
 // findKnobs lists the numbers that can be moved, in the order of the file. A place that is nothing but a let's name moves
@@ -122,16 +123,12 @@ func (s *scan) placeKnob(p numbers.Place, steps map[int]*engine.Step, prog *engi
 	if step == nil {
 		return
 	}
-	if _, use := s.script.Line(p.Step.Row); use == 0 {
-		s.addKnob(p, p.Value(step, prog.Messages))
-		return
-	}
 	parts := summands(p.Expr)
-	if len(parts) == 1 {
+	if _, use := s.script.Line(p.Step.Row); use == 0 || len(parts) == 1 {
 		s.addKnob(p, p.Value(step, prog.Messages))
 		return
 	}
-	if p.Kind == numbers.To {
+	if p.Kind == stepfield.To {
 		parts = parts[:1] // the others belong to the first tick too
 	}
 	for _, part := range parts {
@@ -139,7 +136,7 @@ func (s *scan) placeKnob(p numbers.Place, steps map[int]*engine.Step, prog *engi
 			one := p
 			one.Expr = part
 			if n.At.Start.Line == p.Step.Span.Start.Line {
-				one.Kind, one.Plus = numbers.Offset, true
+				one.Kind, one.Plus = stepfield.Offset, true
 			}
 			s.addKnob(one, engine.Tick(n.Value))
 		}
@@ -161,7 +158,7 @@ func (s *scan) addKnob(p numbers.Place, value engine.Tick) {
 	}
 	at := (*p.Expr).Span().Start
 	exprs := []*dsl.Expr{p.Expr}
-	if p.Kind == numbers.From || p.Step.When.K != nil && p.Kind == numbers.Offset {
+	if p.Kind == stepfield.From || p.Step.When.K != nil && p.Kind == stepfield.Offset {
 		exprs = append(exprs, &p.Step.When.To)
 	}
 	key := origin{p.Kind, value, at.Line, at.Col}
@@ -175,7 +172,7 @@ func (s *scan) addKnob(p numbers.Place, value engine.Tick) {
 
 // origin identifies a number of the source text, which several expanded steps may share.
 type origin struct {
-	kind      numbers.Kind
+	kind      stepfield.Kind
 	value     engine.Tick
 	line, col int
 }

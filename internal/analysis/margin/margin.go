@@ -15,6 +15,8 @@ import (
 	"dlock/internal/sim/rerun"
 	"dlock/internal/source/duration"
 	"dlock/internal/source/numbers"
+	"dlock/internal/source/stepfield"
+	"dlock/internal/study"
 )
 
 const (
@@ -193,6 +195,7 @@ type scan struct {
 	work     int64
 	maxWork  int64
 	lines    int64 // lets and steps, which are computed anew for every shift
+	endless  bool  // no horizon covers the story, so all shifts are cut at the same tick
 
 	progress func(done, total int64)
 }
@@ -228,11 +231,7 @@ func (s *scan) run(ctx context.Context) (*Run, dsl.Diagnostics) {
 		return s.out, nil
 	}
 	s.lines = int64(len(prog.Steps) + len(s.lets))
-	if b.SetsHorizon() {
-		s.out.Cutoff = rerun.CheckHorizon(base.rec, base.aud, 0)
-	} else if !covered {
-		s.out.Cutoff = &rerun.Cutoff{At: prog.Settings.Horizon}
-	}
+	s.out.Cutoff, s.endless = study.CutoffOf(b, covered, base.rec, base.aud), !covered
 	s.findKnobs(prog)
 	s.out.Knobs = len(s.knobs)
 	s.verdicts(base)
@@ -265,7 +264,7 @@ func (s *scan) moved(k *Knob, by engine.Tick) *world {
 	if len(k.exprs) == 0 {
 		over = slices.DeleteFunc(slices.Clone(over), func(o compile.Override) bool { return o.Name == k.Name })
 		over = append(over, compile.Override{Name: k.Name, Value: duration.Format(k.Value+by, s.script.Millis)})
-	} else if k.Value+by < 0 && k.Place.Kind != numbers.Jump {
+	} else if k.Value+by < 0 && k.Place.Kind != stepfield.Jump {
 		return nil
 	}
 	s.work += workOfRun + workOfLine*s.lines
@@ -284,22 +283,18 @@ func (s *scan) moved(k *Knob, by engine.Tick) *world {
 	if prog == nil {
 		return nil
 	}
-	if c := s.out.Cutoff; c != nil && !b.SetsHorizon() { // no horizon covers this story, so all shifts are cut at the same tick
-		return s.play(horizon.With(prog, c.At))
+	if s.endless {
+		return s.play(horizon.With(prog, s.out.Cutoff.At))
 	}
-	w, short := s.play(prog), prog.Settings.Horizon
-	if w.undecided || b.SetsHorizon() || !horizon.Reached(w.rec) {
-		return w
-	}
-	if !b.ExtendHorizon() {
-		s.work += rerun.MaxCost
-		w.undecided = true
-		return w
-	}
-	if prog.Settings.Horizon != short {
-		w = s.play(prog)
-	}
-	s.work += rerun.HorizonCost(w.rec, w.aud)
+	var w *world
+	rec, _, cost := rerun.Cover(prog, b.SetsHorizon(), func(p *engine.Program) (*engine.Record, *audit.Report) {
+		if w == nil || p.Settings.Horizon != prog.Settings.Horizon { // otherwise the runner still has the record
+			w = s.play(p)
+		}
+		return w.rec, w.aud
+	})
+	s.work += cost
+	w.undecided = rec == nil
 	return w
 }
 

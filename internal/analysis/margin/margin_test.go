@@ -14,6 +14,7 @@ import (
 	"dlock/dsl/compile"
 	"dlock/engine"
 	"dlock/internal/source/numbers"
+	"dlock/internal/source/stepfield"
 	"dlock/internal/study"
 	"dlock/internal/testutil/effort"
 	"dlock/internal/testutil/randprog"
@@ -77,7 +78,7 @@ func moved(t *testing.T, text string, k *Knob, to engine.Tick) *study.Run {
 	all := numbers.Of(script.Steps)
 	for i := len(all) - 1; i >= 0; i-- { // from the end, so that spans stay
 		p := &all[i]
-		whole := k.Place.Kind == numbers.From && p.Kind == numbers.To
+		whole := k.Place.Kind == stepfield.From && p.Kind == stepfield.To
 		if p.Step.Span.Start.Line != k.Line || p.Kind != k.Place.Kind && !whole || p.Message != k.Place.Message {
 			continue
 		}
@@ -87,7 +88,7 @@ func moved(t *testing.T, text string, k *Knob, to engine.Tick) *study.Run {
 		if by < 0 {
 			value = fmt.Sprintf("%s - %d", formula, -by)
 		}
-		if p.Kind == numbers.Jump {
+		if p.Kind == stepfield.Jump {
 			value = fmt.Sprintf("%+d", to)
 			at.Start.Offset -= len(formula) - len(strings.TrimLeft(formula, "+-"))
 			if text[at.Start.Offset-1] == '+' {
@@ -377,5 +378,16 @@ func TestLongFilesCountAsWork(t *testing.T) {
 	s.moved(s.knobs[0], 1)
 	if cost := s.work - before; cost < 9_000 {
 		t.Errorf("a run of 3000 lets, 3000 steps and 3000 events counts as %d", cost)
+	}
+}
+
+func TestGrantAfterTheHorizonIsReported(t *testing.T) {
+	const text = "at 0 A acquire ttl 3 watchdog every 1\nat 1 B acquire ttl 5 retry every 1 when denied {\n+20 acquire ttl 5\n}\n"
+	f, ds := Of(t.Context(), "t.dlk", []byte(text), Options{maxWork: 1})
+	if f == nil {
+		t.Fatal(ds)
+	}
+	if c := f.Runs[0].Cutoff; c == nil || c.Late == nil {
+		t.Errorf("cutoff %+v, want a late grant", c)
 	}
 }

@@ -1,6 +1,7 @@
 package mutate
 
 import (
+	"cmp"
 	"math/big"
 	"strconv"
 
@@ -141,14 +142,7 @@ func familyDiffers(was, is *study.Explore) *Difference {
 	for _, list := range [...]*study.Explore{was, is} {
 		for i := range list.Classes {
 			final := list.Classes[i].Final
-			x, y := a[final], b[final]
-			if x == nil {
-				x = new(big.Int)
-			}
-			if y == nil {
-				y = new(big.Int)
-			}
-			if differ(x, y) {
+			if x, y := cmp.Or(a[final], new(big.Int)), cmp.Or(b[final], new(big.Int)); differ(x, y) {
 				return &Difference{Members: true, At: valueText(final), Final: true, Was: x.String(), Is: y.String()}
 			}
 		}

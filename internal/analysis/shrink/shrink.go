@@ -16,6 +16,7 @@ import (
 	"dlock/internal/sim/rerun"
 	"dlock/internal/source/edit"
 	"dlock/internal/source/numbers"
+	"dlock/internal/study"
 )
 
 const (
@@ -86,18 +87,18 @@ type shrinker struct {
 }
 
 // Shrink finds the smallest schedule. The text must be a file without errors. The error is an *UnbrokenError, a
-// *LimitError, or a *ScriptError if the chosen run makes no sense by itself.
+// *LimitError, or a *study.ScriptError if the chosen run makes no sense by itself.
 func Shrink(ctx context.Context, name string, text []byte, o Options) (*Result, error) {
 	script, ds := dsl.Parse(name, text)
 	if ds.HasErrors() {
-		return nil, &ScriptError{ds}
+		return nil, &study.ScriptError{Diagnostics: ds}
 	}
 	if script.Written != "" { // so that each line can go by itself
 		text = []byte(script.Written)
 	}
 	formatted, ds := dsl.Format(text, name)
 	if ds.HasErrors() {
-		return nil, &ScriptError{ds}
+		return nil, &study.ScriptError{Diagnostics: ds}
 	}
 	doc, none := attachComments(edit.Read(string(formatted))), &UnbrokenError{}
 	for _, b := range numbers.Blocks(script, o.Run) {
@@ -106,7 +107,7 @@ func Shrink(ctx context.Context, name string, text []byte, o Options) (*Result, 
 			run = b.Name
 		}
 		if u, ds := compile.Compile(numbers.Alone(script, b, o.Over)); u == nil {
-			return nil, &ScriptError{ds} // found here, the places of faults are those of the file
+			return nil, &study.ScriptError{Diagnostics: ds} // found here, the places of faults are those of the file
 		}
 		s := &shrinker{ctx: ctx, name: name, keep: o.Keep, seen: map[string]bool{}, most: cmp.Or(o.most, MaxCandidates), progress: o.Progress}
 		s.doc = isolate(doc, slices.Index(script.Blocks, b))
@@ -116,7 +117,7 @@ func Shrink(ctx context.Context, name string, text []byte, o Options) (*Result, 
 		rec, rep, ds := judge(name, s.doc.Text)
 		switch {
 		case rec == nil:
-			return nil, &ScriptError{ds}
+			return nil, &study.ScriptError{Diagnostics: ds}
 		case rec.Limit != engine.NoLimit:
 			return nil, &LimitError{run}
 		}
@@ -133,16 +134,6 @@ func Shrink(ctx context.Context, name string, text []byte, o Options) (*Result, 
 		return r, nil
 	}
 	return nil, none
-}
-
-// ScriptError carries what is wrong with a script.
-type ScriptError struct{ Diagnostics dsl.Diagnostics }
-
-func (e *ScriptError) Error() string {
-	if len(e.Diagnostics) == 0 {
-		return "the schedule has errors"
-	}
-	return e.Diagnostics[0].Summary
 }
 
 // judge runs a text that is one run. Without a record the text makes no sense, and the diagnostics say why.

@@ -1,8 +1,6 @@
 package why
 
 import (
-	"slices"
-
 	"dlock/engine"
 	"dlock/internal/source/numbers"
 )
@@ -39,27 +37,33 @@ var spareWords = []struct {
 
 // acquires adds such a change of an acquire of the chain, and of all acquires if several can have it.
 func acquires(rec *engine.Record, chain []Link, out []Change) []Change {
-	p, unit := rec.Program, numbers.Unit(rec.Program)
+	unit := numbers.Unit(rec.Program)
 	for _, w := range spareWords {
-		lines := map[int32]bool{}
-		for i := range p.Steps {
-			if s := &p.Steps[i]; s.Verb == engine.Acquire && w.has(s) {
-				lines[s.Line] = true
-			}
-		}
-		var tried []int32
-		for _, l := range chain {
-			if l.Kind != LinkEvent || !lines[l.Line] || slices.Contains(tried, l.Line) {
-				continue
-			}
-			tried = append(tried, l.Line)
-			out = append(out, Change{Kind: w.kind, Ticks: w.units * unit, Lock: engine.None, Settings: p.Settings, Line: l.Line, step: rec.Events[l.Index].Step})
-		}
-		if len(lines) > max(len(tried), 1) || len(tried) > 1 {
-			out = append(out, Change{Kind: w.kind, Ticks: w.units * unit, Lock: engine.None, Settings: p.Settings, step: engine.None})
+		c := Change{Kind: w.kind, Ticks: w.units * unit, Lock: engine.None, Settings: rec.Program.Settings, step: engine.None}
+		each, several := c.perLine(rec, chain, func(s *engine.Step) bool { return s.Verb == engine.Acquire && w.has(s) })
+		if out = append(out, each...); several {
+			out = append(out, c)
 		}
 	}
 	return out
+}
+
+// perLine returns the change for each line of the chain that it fits, and whether it fits several lines of the program.
+func (c *Change) perLine(rec *engine.Record, chain []Link, fits func(*engine.Step) bool) (each []Change, several bool) {
+	untried := map[int32]bool{}
+	for i := range rec.Program.Steps {
+		if s := &rec.Program.Steps[i]; fits(s) {
+			untried[s.Line] = true
+		}
+	}
+	for _, l := range chain {
+		if l.Kind == LinkEvent && untried[l.Line] {
+			one := *c
+			one.Line, one.step = l.Line, rec.Events[l.Index].Step
+			each, untried[l.Line] = append(each, one), false
+		}
+	}
+	return each, len(untried) > 1
 }
 
 // without changes the acquires that the change is about.

@@ -64,6 +64,44 @@ func (t *tracer) event(i int32) {
 	}
 }
 
+// events adds the events that match.
+func (t *tracer) events(match func(*engine.Event) bool) {
+	for i := range t.rec.Events {
+		if match(&t.rec.Events[i]) {
+			t.event(int32(i))
+		}
+	}
+}
+
+// firstEvent adds the first event that matches.
+func (t *tracer) firstEvent(match func(*engine.Event) bool) {
+	for i := range t.rec.Events {
+		if match(&t.rec.Events[i]) {
+			t.event(int32(i))
+			return
+		}
+	}
+}
+
+// faults adds the faults that match.
+func (t *tracer) faults(match func(*engine.Fault) bool) {
+	for i := range t.rec.Faults {
+		if match(&t.rec.Faults[i]) {
+			t.fault(int32(i))
+		}
+	}
+}
+
+// last returns the last event that matches, or None.
+func (t *tracer) last(match func(*engine.Event) bool) int32 {
+	for i := len(t.rec.Events) - 1; i >= 0; i-- {
+		if match(&t.rec.Events[i]) {
+			return int32(i)
+		}
+	}
+	return engine.None
+}
+
 // eventOf finds the event in which an entry of the record's lists was decided.
 func eventOf(rec *engine.Record, index int32, verbs ...engine.Verb) int32 {
 	for i := range rec.Events {
@@ -79,21 +117,13 @@ var writes = []engine.Verb{engine.Append, engine.Write, engine.Do}
 
 // unheard adds, for a write whose answer was lost, that its client heard none: so it may ask again.
 func (t *tracer) unheard(i int32) {
-	for j := range t.rec.Events {
-		if e := &t.rec.Events[j]; e.Index == i && e.Outcome == engine.Unheard && e.Verb.Writes() {
-			t.event(int32(j))
-		}
-	}
+	t.events(func(e *engine.Event) bool { return e.Index == i && e.Outcome == engine.Unheard && e.Verb.Writes() })
 }
 
 func (t *tracer) write(i int32) {
 	w := &t.rec.Writes[i]
 	if w.Sent.Tick < w.Applied.Tick {
-		for j := range t.rec.Events {
-			if e := &t.rec.Events[j]; e.Index == i && e.Outcome == engine.Sent && e.Verb.Writes() {
-				t.event(int32(j))
-			}
-		}
+		t.events(func(e *engine.Event) bool { return e.Index == i && e.Outcome == engine.Sent && e.Verb.Writes() })
 	}
 	e := eventOf(t.rec, i, writes...)
 	t.event(e)
@@ -130,18 +160,9 @@ func (t *tracer) learns(e *engine.Event) bool {
 
 // grantBefore adds the last grant, or check or renewal that told of the lock, that a client had heard at a moment.
 func (t *tracer) grantBefore(client int32, m engine.Moment) {
-	last := engine.None
-	for i := range t.rec.Events {
-		e := &t.rec.Events[i]
-		if e.Client != client || !e.At.Before(m) {
-			continue
-		}
-		if e.Verb == engine.Acquire && e.Outcome == engine.Granted || t.learns(e) ||
-			e.Verb == engine.Renew && e.Outcome == engine.Renewed && t.rec.Asks[e.Index].Token > 0 {
-			last = int32(i)
-		}
-	}
-	t.event(last)
+	t.event(t.last(func(e *engine.Event) bool {
+		return e.Client == client && e.At.Before(m) && (t.grants(e) || t.learns(e))
+	}))
 }
 
 // lastHold gives the last interval in which a client held the lock before or at a moment.
@@ -193,12 +214,9 @@ func (t *tracer) lostHold(client int32, m engine.Moment) {
 			t.event(eventOf(t.rec, int32(i), engine.Pause))
 		}
 	}
-	for i := range t.rec.Faults {
-		f := &t.rec.Faults[i]
-		if f.Kind == engine.FaultCut && f.Client == client && f.Server != engine.None && f.Start.Before(m) && hold.Start < f.End.Tick {
-			t.fault(int32(i))
-		}
-	}
+	t.faults(func(f *engine.Fault) bool {
+		return f.Kind == engine.FaultCut && f.Client == client && f.Server != engine.None && f.Start.Before(m) && hold.Start < f.End.Tick
+	})
 	for i := range t.rec.Events {
 		e := &t.rec.Events[i]
 		if e.Client != client || !e.At.Before(m) || e.At.Tick < hold.Start {
@@ -220,13 +238,9 @@ func (t *tracer) had(client int32, crash *engine.Fault) bool {
 
 // lastRenewal adds the last renewal by a watchdog that moved the end of a hold.
 func (t *tracer) lastRenewal(client int32, hold *audit.Interval) {
-	last := engine.None
-	for i := range t.rec.Events {
-		if e := &t.rec.Events[i]; e.Client == client && e.Background && e.Outcome == engine.Renewed && e.At.Tick >= hold.Start && e.At.Tick < hold.End {
-			last = int32(i)
-		}
-	}
-	t.event(last)
+	t.event(t.last(func(e *engine.Event) bool {
+		return e.Client == client && e.Background && e.Outcome == engine.Renewed && e.At.Tick >= hold.Start && e.At.Tick < hold.End
+	}))
 }
 
 // leaseCause adds what ended a lease, if that was more than its time, and tells whether it did.
@@ -313,41 +327,27 @@ func (t *tracer) deniedBefore(client int32, m engine.Moment) {
 // fault adds the line that broke something in the world.
 func (t *tracer) fault(i int32) {
 	f := &t.rec.Faults[i]
-	for j := range t.rec.Events {
-		if e := &t.rec.Events[j]; e.At == f.Start && e.Line == f.Line {
-			t.event(int32(j))
-			return
-		}
-	}
+	t.firstEvent(func(e *engine.Event) bool { return e.At == f.Start && e.Line == f.Line })
 }
 
 func (t *tracer) restart(m engine.Moment) {
-	for j := range t.rec.Events {
-		if e := &t.rec.Events[j]; e.At == m && e.Verb == engine.ServerRestart {
-			t.event(int32(j))
-		}
-	}
+	t.events(func(e *engine.Event) bool { return e.At == m && e.Verb == engine.ServerRestart })
 }
 
 // clocks adds what befell the two clocks that a judgement of a lease can depend on; of no server, the client's alone.
 func (t *tracer) clocks(client, server int32, before engine.Moment) {
-	for i := range t.rec.Faults {
-		f := &t.rec.Faults[i]
-		if (f.Kind == engine.FaultClock || f.Kind == engine.FaultClockStop) && f.Start.Before(before) &&
-			(f.Server != engine.None && f.Server == server || f.Server == engine.None && f.Client == client) {
-			t.fault(int32(i))
-		}
-	}
+	t.faults(func(f *engine.Fault) bool {
+		return (f.Kind == engine.FaultClock || f.Kind == engine.FaultClockStop) && f.Start.Before(before) &&
+			(f.Server != engine.None && f.Server == server || f.Server == engine.None && f.Client == client)
+	})
 }
 
 // attempt adds what came of an attempt, and its send if the answer took time.
 func (t *tracer) attempt(i int32) {
 	t.event(eventOf(t.rec, i, engine.Acquire))
-	for j := range t.rec.Events {
-		if e := &t.rec.Events[j]; e.Verb == engine.Acquire && e.Index == i && e.Outcome == engine.Sent {
-			t.event(int32(j))
-		}
-	}
+	t.events(func(e *engine.Event) bool {
+		return e.Verb == engine.Acquire && e.Index == i && e.Outcome == engine.Sent
+	})
 }
 
 // firstAttempt adds what came of a client's first attempt.
@@ -386,13 +386,9 @@ func (t *tracer) keptFor(f *audit.Finding) {
 		return
 	}
 	t.fault(crash)
-	for i := range t.rec.Events {
-		e := &t.rec.Events[i]
-		if (e.Verb == engine.Keepalive || e.Verb == engine.Connect) && t.rec.Faults[crash].Start.Before(e.At) && t.rec.Asks[e.Index].Session == a.Session {
-			t.event(int32(i))
-			return
-		}
-	}
+	t.firstEvent(func(e *engine.Event) bool {
+		return (e.Verb == engine.Keepalive || e.Verb == engine.Connect) && t.rec.Faults[crash].Start.Before(e.At) && t.rec.Asks[e.Index].Session == a.Session
+	})
 }
 
 // origin adds the step that a promise came from: an acquire or a renewal.
@@ -410,10 +406,7 @@ func (t *tracer) origin(i int32) {
 			return
 		}
 	}
-	for j := range t.rec.Events {
-		if e := &t.rec.Events[j]; e.Client == p.Client && e.Verb == engine.Renew && e.Outcome != engine.Sent && !e.At.Before(p.Start) {
-			t.event(int32(j))
-			return
-		}
-	}
+	t.firstEvent(func(e *engine.Event) bool {
+		return e.Client == p.Client && e.Verb == engine.Renew && e.Outcome != engine.Sent && !e.At.Before(p.Start)
+	})
 }

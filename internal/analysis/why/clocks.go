@@ -1,35 +1,18 @@
 package why
 
-import (
-	"slices"
-
-	"dlock/engine"
-)
+import "dlock/engine"
 
 // RightClock is the change that takes away what a line does to clocks: they run with the world.
 const RightClock ChangeKind = "clocks that run right"
 
 // clockLines adds that change for each line of the chain that changes a clock, and for all such lines if there are several.
 func clockLines(rec *engine.Record, chain []Link, out []Change) []Change {
-	p := rec.Program
-	of := func(s *engine.Step) bool { return s.Verb == engine.ClientClock || s.Verb == engine.ServerClock }
-	lines := map[int32]bool{}
-	for i := range p.Steps {
-		if of(&p.Steps[i]) {
-			lines[p.Steps[i].Line] = true
-		}
+	c := Change{Kind: RightClock, Lock: engine.None, Settings: rec.Program.Settings, step: engine.None}
+	each, several := c.perLine(rec, chain, func(s *engine.Step) bool { return s.Verb == engine.ClientClock || s.Verb == engine.ServerClock })
+	if len(each) > 0 && several {
+		each = append(each, c)
 	}
-	var tried []int32
-	for _, l := range chain {
-		if l.Kind == LinkEvent && lines[l.Line] && !slices.Contains(tried, l.Line) {
-			tried = append(tried, l.Line)
-			out = append(out, Change{Kind: RightClock, Lock: engine.None, Settings: p.Settings, Line: l.Line, step: rec.Events[l.Index].Step})
-		}
-	}
-	if len(tried) > 0 && len(lines) > 1 {
-		out = append(out, Change{Kind: RightClock, Lock: engine.None, Settings: p.Settings, step: engine.None})
-	}
-	return out
+	return append(out, each...)
 }
 
 // setClocks makes the lines that the change is about do nothing to a clock.

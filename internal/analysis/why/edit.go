@@ -6,6 +6,7 @@ import (
 	"dlock/audit"
 	"dlock/engine"
 	"dlock/internal/source/numbers"
+	"dlock/internal/source/stepfield"
 	"dlock/internal/study"
 )
 
@@ -31,7 +32,7 @@ var edits = map[ChangeKind]func(*editor){
 	LockOrder:    (*editor).orderLocks,
 	ReadLocked:   (*editor).moveRead,
 	TakeLock:     (*editor).takeLock,
-	Retry:        func(e *editor) { e.step.Retry, e.step.RetryUntil, e.step.Tries = e.change.Ticks, engine.Forever, 0 },
+	Retry:        (*editor).retryForever,
 	IfGranted:    func(e *editor) { e.step.gate(0) },
 	NoRecreate:   func(e *editor) { e.step.Recreate = false },
 	Drop:         func(e *editor) { e.step.remove() },
@@ -77,6 +78,11 @@ func (e *editor) setLeases() {
 			n.Watchdog = c.Ticks
 		}
 	}
+}
+
+func (e *editor) retryForever() {
+	stepfield.SetRetry(&e.step.Step, e.change.Ticks)
+	e.step.RetryUntil = engine.Forever
 }
 
 func (e *editor) separateOwners() {

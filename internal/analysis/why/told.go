@@ -128,33 +128,22 @@ func (t *tracer) began(client int32, at engine.Tick) bool {
 
 // cuts adds the cuts of a client from servers between two moments.
 func (t *tracer) cuts(client int32, from, to engine.Moment) {
-	for i := range t.rec.Faults {
-		f := &t.rec.Faults[i]
-		if f.Kind == engine.FaultCut && f.Client == client && f.Server != engine.None && !to.Before(f.Start) && from.Before(f.End) {
-			t.fault(int32(i))
-		}
-	}
+	t.faults(func(f *engine.Fault) bool {
+		return f.Kind == engine.FaultCut && f.Client == client && f.Server != engine.None && !to.Before(f.Start) && from.Before(f.End)
+	})
 }
 
 // kept adds why a lease still refused others at a moment: its client's last release that did not free the server, with the cuts
 // that kept it away, and its client's crash.
 func (t *tracer) kept(l *engine.Lease, at engine.Moment) {
-	last := engine.None
-	for i := range t.rec.Events {
-		e := &t.rec.Events[i]
-		if e.Client == l.Client && e.Verb == engine.Release && e.Index >= 0 && l.Start.Before(e.At) && e.At.Before(at) {
-			last = int32(i)
-		}
-	}
+	last := t.last(func(e *engine.Event) bool {
+		return e.Client == l.Client && e.Verb == engine.Release && e.Index >= 0 && l.Start.Before(e.At) && e.At.Before(at)
+	})
 	if t.event(last); last != engine.None {
 		ask := &t.rec.Asks[t.rec.Events[last].Index]
 		t.cuts(l.Client, ask.Sent, t.rec.Events[last].At)
 	}
-	for j := range t.rec.Faults {
-		if f := &t.rec.Faults[j]; f.Kind == engine.FaultClientCrash && f.Client == l.Client {
-			t.fault(int32(j))
-		}
-	}
+	t.faults(func(f *engine.Fault) bool { return f.Kind == engine.FaultClientCrash && f.Client == l.Client })
 }
 
 // silent adds why an attempt had no answer from some servers: they were down, or its client was cut off.

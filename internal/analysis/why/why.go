@@ -4,6 +4,7 @@ package why
 
 import (
 	"context"
+	"slices"
 
 	"dlock/audit"
 	"dlock/engine"
@@ -147,7 +148,7 @@ func chains(run *study.Run, only []audit.Law, at engine.Tick) []Answer {
 		if first == nil || first.Law != f.Law {
 			first = f
 		}
-		if len(out) > 0 && out[len(out)-1].Harm.is(f.Law) || !wanted(only, f.Law) || at != Anywhen && f.T != at {
+		if len(out) > 0 && out[len(out)-1].Harm.is(f.Law) || len(only) > 0 && !slices.Contains(only, f.Law) || at != Anywhen && f.T != at {
 			continue
 		}
 		a := Answer{Harm: Harm(f.Law), Count: run.Audit.Counts[f.Law], Finding: *f, First: f == first, Next: next(run, f), Chain: follow(run, f)}
@@ -183,13 +184,4 @@ func (a *Answer) enough(c *Change) bool {
 		}
 	}
 	return false
-}
-
-func wanted(only []audit.Law, l audit.Law) bool {
-	for _, o := range only {
-		if o == l {
-			return true
-		}
-	}
-	return len(only) == 0
 }

@@ -45,3 +45,22 @@ func HorizonCost(rec *engine.Record, rep *audit.Report) int64 {
 	lengths := min(2*int64(numbers.Extent(rec))/int64(rec.Program.Settings.Horizon+1), MaxCost)
 	return min(Cost(rec, rep)*lengths, MaxCost)
 }
+
+// Cover plays a changed program. Unless its horizon is fixed, it plays it again if the story may need a later one. The record is nil if
+// the story does not end within the engine's limits. cost is the work besides that of play.
+func Cover(p *engine.Program, fixed bool, play func(*engine.Program) (*engine.Record, *audit.Report)) (rec *engine.Record, rep *audit.Report, cost int64) {
+	rec, rep = play(p)
+	if !fixed && rec.Limit == engine.NoLimit && horizon.Reached(rec) {
+		// The first record is dropped even if the horizon stays, since the simulation for the horizon needs as much memory.
+		h, covered := horizon.Default(p, 0)
+		if !covered {
+			return nil, nil, MaxCost
+		}
+		rec, rep = play(horizon.With(p, max(h, p.Settings.Horizon)))
+		cost = HorizonCost(rec, rep)
+	}
+	if rec.Limit != engine.NoLimit {
+		return nil, nil, cost
+	}
+	return rec, rep, cost
+}

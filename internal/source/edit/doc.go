@@ -87,12 +87,12 @@ func (d *Doc) DropBlock(s *dsl.Statement, i int) []Edit {
 
 // Swap exchanges two statements with their blocks.
 func (d *Doc) Swap(a, b *dsl.Statement) []Edit {
-	return []Edit{{a.Lo, a.Hi, d.Old(Drop(b))}, {b.Lo, b.Hi, d.Old(Drop(a))}}
+	return []Edit{{Lo: a.Lo, Hi: a.Hi, Text: d.Old(Drop(b))}, {Lo: b.Lo, Hi: b.Hi, Text: d.Old(Drop(a))}}
 }
 
 // Line replaces the text from an offset up to and including the next newline.
 func (d *Doc) Line(from int, text string) Edit {
-	return Edit{from, from + strings.IndexByte(d.Text[from:], '\n') + 1, text}
+	return Edit{Lo: from, Hi: from + strings.IndexByte(d.Text[from:], '\n') + 1, Text: text}
 }
 
 // Comment removes the comment, if any, at the end of a line. The offset must not lie inside a token.

@@ -3,54 +3,36 @@
 package edit
 
 import (
-	"cmp"
-	"slices"
-	"strings"
-
 	"dlock/dsl"
+	"dlock/internal/source/splice"
 )
 
 // Edit replaces the bytes [Lo, Hi) of a text.
-type Edit struct {
-	Lo, Hi int
-	Text   string
-}
+type Edit = splice.Edit
 
 // Insert adds text at an offset.
-func Insert(at int, text string) Edit { return Edit{at, at, text} }
+func Insert(at int, text string) Edit { return Edit{Lo: at, Hi: at, Text: text} }
 
 // Delete removes the bytes [lo, hi).
-func Delete(lo, hi int) Edit { return Edit{lo, hi, ""} }
+func Delete(lo, hi int) Edit { return Edit{Lo: lo, Hi: hi, Text: ""} }
 
 // Replace replaces a span. The spans of an expanded script refer to Script.Written.
-func Replace(at dsl.Span, text string) Edit { return Edit{at.Start.Offset, at.End.Offset, text} }
+func Replace(at dsl.Span, text string) Edit {
+	return Edit{Lo: at.Start.Offset, Hi: at.End.Offset, Text: text}
+}
 
 // Tokens replaces one or more consecutive tokens.
-func Tokens(t []dsl.Token, text string) Edit { return Edit{t[0].At.Offset, end(t[len(t)-1]), text} }
+func Tokens(t []dsl.Token, text string) Edit {
+	return Edit{Lo: t[0].At.Offset, Hi: end(t[len(t)-1]), Text: text}
+}
 
 // Drop removes the lines of a statement and of its blocks.
 func Drop(s *dsl.Statement) Edit { return Delete(s.Lo, s.Hi) }
 
-// Apply returns the text with the edits made. Of edits that overlap, the one that starts first wins, and on a tie the longer one, so
-// dropping a statement cancels the edits inside it. Insertions at one offset keep their order.
+// Apply returns the text with the edits made. See splice.Apply for edits that overlap.
 func Apply(text string, edits ...Edit) string {
-	edits = slices.Clone(edits)
-	slices.SortStableFunc(edits, func(a, b Edit) int {
-		insertionsFirst := min(a.Hi-a.Lo, 1) - min(b.Hi-b.Lo, 1)
-		return cmp.Or(a.Lo-b.Lo, insertionsFirst, b.Hi-a.Hi)
-	})
-	var out strings.Builder
-	out.Grow(len(text))
-	done := 0
-	for _, e := range edits {
-		if e.Lo >= done {
-			out.WriteString(text[done:e.Lo])
-			out.WriteString(e.Text)
-			done = e.Hi
-		}
-	}
-	out.WriteString(text[done:])
-	return out.String()
+	text, _ = splice.Apply(text, edits...)
+	return text
 }
 
 func end(t dsl.Token) int { return t.At.Offset + len(t.Text) }

@@ -8,11 +8,12 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
+	"dlock/internal/source/stepfield"
 )
 
 // Place is one number of a schedule.
 type Place struct {
-	Kind    Kind
+	Kind    stepfield.Kind
 	Step    *dsl.Step
 	Expr    *dsl.Expr // where the formula hangs in the tree
 	Plus    bool      // it counts from something that happened, and is no tick of the run
@@ -20,7 +21,7 @@ type Place struct {
 }
 
 // Absolute tells whether the number is a tick of the run.
-func (p *Place) Absolute() bool { return fields()[p.Kind].measure == instant && !p.Plus }
+func (p *Place) Absolute() bool { return p.Kind.Field().Measure == stepfield.Instant && !p.Plus }
 
 // Of lists the numbers of steps and of what hangs on them, in the order of the file.
 func Of(steps []*dsl.Step) []Place {
@@ -33,12 +34,9 @@ func Of(steps []*dsl.Step) []Place {
 
 func step(s *dsl.Step) []Place {
 	var all []Place
-	for k := range numKinds {
-		if fields()[k].slot == nil {
-			continue
-		}
-		if at := fields()[k].slot(s); at.filled() {
-			all = append(all, Place{Kind: k, Step: s, Expr: at.expr, Plus: at.plus})
+	for k := range stepfield.NumKinds {
+		if e, plus := k.Formula(s); e != nil {
+			all = append(all, Place{Kind: k, Step: s, Expr: e, Plus: plus})
 		}
 	}
 	for i := range s.Messages {
@@ -46,9 +44,9 @@ func step(s *dsl.Step) []Place {
 		if m.When.Expr == nil {
 			continue
 		}
-		k := Arrives
+		k := stepfield.Arrives
 		if m.Reply {
-			k = Reply
+			k = stepfield.Reply
 		}
 		all = append(all, Place{Kind: k, Step: s, Expr: &m.When.Expr, Plus: m.When.Plus, Message: i})
 	}
@@ -114,8 +112,8 @@ func Refs(e dsl.Expr, f func(*dsl.Ref)) {
 
 // Value gives what the number is in the step and the messages that the line was compiled to.
 func (p *Place) Value(s *engine.Step, messages []engine.Message) engine.Tick {
-	if value := fields()[p.Kind].value; value != nil {
-		return value(s)
+	if !p.Kind.OfMessage() {
+		return p.Kind.Get(s)
 	}
 	return messages[int(s.Messages.Lo)+p.Message].At
 }

@@ -8,6 +8,7 @@ import (
 	"dlock/dsl"
 	"dlock/dsl/compile"
 	"dlock/engine"
+	"dlock/internal/source/stepfield"
 )
 
 // fill puts a literal into every formula below v, and notes the path of each.
@@ -54,7 +55,11 @@ func TestTableHasEveryTickOfACompiledStep(t *testing.T) {
 		}
 		var s engine.Step
 		reflect.ValueOf(&s).Elem().FieldByIndex(f.Index).SetInt(7)
-		if !slices.ContainsFunc(fields(), func(row field) bool { return row.value != nil && row.value(&s) == 7 }) {
+		found := false
+		for k := range stepfield.NumKinds {
+			found = found || !k.OfMessage() && k.Get(&s) == 7
+		}
+		if !found {
 			t.Errorf("engine.Step.%s has no row in fields", f.Name)
 		}
 	}
@@ -75,7 +80,7 @@ func compiled(t *testing.T, text string) (*dsl.Script, *engine.Program) {
 }
 
 func TestEachKindReadsItsOwnValue(t *testing.T) {
-	seen := map[Kind]bool{}
+	seen := map[stepfield.Kind]bool{}
 	for _, text := range []string{
 		"at 1 A acquire ttl 20 quorum 2 give up +9 retry every 3 until 40 tries 7 watchdog every 4 {\n+5 write \"x\" guard before 30 arrives +6 reply +7\n}\n",
 		"servers 1\nwaiting queue\nat 1 A connect ttl 9 keepalive every 2\nat 3 A acquire wait until 20 every 4\n",
@@ -90,8 +95,8 @@ func TestEachKindReadsItsOwnValue(t *testing.T) {
 			}
 		}
 	}
-	if len(seen) != int(numKinds) {
-		t.Errorf("the examples have %d of %d kinds", len(seen), numKinds)
+	if len(seen) != int(stepfield.NumKinds) {
+		t.Errorf("the examples have %d of %d kinds", len(seen), stepfield.NumKinds)
 	}
 }
 

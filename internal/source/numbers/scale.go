@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"dlock/engine"
+	"dlock/internal/source/stepfield"
 )
 
 // Small is the largest time of a schedule that counts in single ticks. Up to it, a search can afford to try every value.
@@ -19,9 +20,9 @@ func times(p *engine.Program) []engine.Tick {
 		}
 	}
 	for i := range p.Steps {
-		for k := range numKinds {
-			if value := fields()[k].value; value != nil && k.IsTime() {
-				if t := value(&p.Steps[i]); t > 0 || k == Jump { // any other negative value marks an unused field
+		for k := range stepfield.NumKinds {
+			if !k.OfMessage() && k.IsTime() {
+				if t := k.Get(&p.Steps[i]); t > 0 || k == stepfield.Jump { // any other negative value marks an unused field
 					add(t)
 				}
 			}

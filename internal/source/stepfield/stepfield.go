@@ -59,7 +59,8 @@ type Field struct {
 	Plus    bool // it is always written as +N
 	// Option is the trace key of a suffix that is only Words and a number, and is 0 when absent. The printer and the trace need no
 	// code for such a suffix.
-	Option string
+	Option  string
+	OfRetry bool // the Option qualifies `retry`: it is printed after it, and removed with it
 
 	Min, Max engine.Tick // a Max of 0 is the compiler's limit
 	Signed   bool        // the minimum is -Max
@@ -114,7 +115,7 @@ var fields = [NumKinds]Field{
 	RetryUntil: {Words: "retry until", Measure: Instant, Noun: `the tick after "until"`,
 		slot:  func(s *dsl.Step) slot { return timed(&cmp.Or(s.Retry, &noRetry).Until) },
 		value: func(s *engine.Step) *engine.Tick { return &s.RetryUntil }},
-	Tries: {Words: "tries", Measure: Count, Option: "tries", Min: 1, Hint: "the first attempt counts, so `tries 1` asks once",
+	Tries: {Words: "tries", Measure: Count, Option: "tries", OfRetry: true, Min: 1, Hint: "the first attempt counts, so `tries 1` asks once",
 		slot:  func(s *dsl.Step) slot { return plain(&s.Tries) },
 		value: func(s *engine.Step) *engine.Tick { return &s.Tries }},
 	WaitUntil: {Words: "wait until", Measure: Instant, Noun: `the tick after "until"`,
@@ -214,6 +215,16 @@ func Options(s *engine.Step) iter.Seq[Kind] {
 			if fields[k].Option != "" && k.Get(s) != 0 && !yield(k) {
 				return
 			}
+		}
+	}
+}
+
+// SetRetry sets the retry period, 0 for none, and clears the options of the old retry.
+func SetRetry(s *engine.Step, period engine.Tick) {
+	s.Retry = period
+	for k := range Options(s) {
+		if fields[k].OfRetry {
+			k.Set(s, 0)
 		}
 	}
 }

@@ -20,7 +20,8 @@ type Printer struct {
 // Request returns the step that makes only the request of an event: without retries, and without a watchdog.
 func Request(s *engine.Step, e *engine.Event) engine.Step {
 	r := *s
-	r.Verb, r.Retry, r.Tries, r.Watchdog = e.Verb, 0, 0, 0
+	r.Verb, r.Watchdog = e.Verb, 0
+	stepfield.SetRetry(&r, 0)
 	if e.Verb != s.Verb {
 		for k := range stepfield.Options(s) {
 			k.Set(&r, 0)
@@ -69,12 +70,7 @@ func (p Printer) Action(s *engine.Step, subject string) string {
 	if subject != "" {
 		text += " " + subject
 	}
-	text += p.arguments(s)
-	for k := range stepfield.Options(s) {
-		if k != stepfield.Tries { // it follows its retry
-			text += p.number(" "+k.String()+" "+word(k.Field().Plus, "+"), k, s)
-		}
-	}
+	text += p.arguments(s) + p.options(s, false)
 	if s.Verb == engine.Acquire {
 		text += p.persistence(s)
 	}
@@ -90,6 +86,16 @@ func (p Printer) Action(s *engine.Step, subject string) string {
 			when = word(m.Plus, "+") + p.format(kind, m.At)
 		}
 		text += " " + kind.String() + " " + when + p.servers(where, m.Servers)
+	}
+	return text
+}
+
+// options returns the plain numeric suffixes: those that follow `retry`, or the others.
+func (p Printer) options(s *engine.Step, ofRetry bool) (text string) {
+	for k := range stepfield.Options(s) {
+		if f := k.Field(); f.OfRetry == ofRetry {
+			text += p.number(" "+f.Words+" "+word(f.Plus, "+"), k, s)
+		}
 	}
 	return text
 }
@@ -145,7 +151,7 @@ func (p Printer) persistence(s *engine.Step) string {
 	if text != "" && s.RetryUntil != engine.Forever {
 		text += p.number(" until "+word(s.RetryPlus, "+"), stepfield.RetryUntil, s)
 	}
-	text += p.positive(" tries ", stepfield.Tries, s)
+	text += p.options(s, true)
 	return text + word(s.Wait, p.positive(" every ", stepfield.Look, s)) + p.positive(" watchdog every ", stepfield.Watchdog, s)
 }
 

@@ -12,7 +12,7 @@ import (
 	"dlock/internal/analysis/margin"
 	"dlock/internal/report/page"
 	"dlock/internal/report/words"
-	"dlock/internal/source/numbers"
+	"dlock/internal/source/stepfield"
 )
 
 // maxAlso is how many other numbers are named that would flip a verdict too.
@@ -310,7 +310,7 @@ func knob(u words.Unit, f *margin.Flip) string {
 		return k.Name + " " + u.Tick(f.To) + words.Prefixed(" for ", k.Lock) + " (now " + u.Tick(k.Value) + ")"
 	}
 	sign := func(t engine.Tick) string {
-		if (k.Place.Plus || k.Place.Kind == numbers.Jump) && t >= 0 {
+		if (k.Place.Plus || k.Place.Kind == stepfield.Jump) && t >= 0 {
 			return "+" + u.Tick(t)
 		}
 		return u.Tick(t)
@@ -323,13 +323,13 @@ func part(k *margin.Knob) string {
 	p := &k.Place
 	who := deeds(k, string(p.Step.Verb))
 	switch p.Kind {
-	case numbers.Offset:
+	case stepfield.Offset:
 		return who + " at"
-	case numbers.From:
+	case stepfield.From:
 		return who + " repeated from"
-	case numbers.To:
+	case stepfield.To:
 		return who + " repeated to"
-	case numbers.PauseFor, numbers.PauseUntil, numbers.Jump:
+	case stepfield.PauseFor, stepfield.PauseUntil, stepfield.Jump:
 		return deeds(k, p.Kind.String()) // the name of these kinds includes the verb
 	}
 	return who + " " + p.Kind.String()
