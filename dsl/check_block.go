@@ -1,6 +1,7 @@
 package dsl
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 )
@@ -31,10 +32,7 @@ func (c *checker) settingValue(name string, v *settingValue) SettingValue {
 	case text:
 		c.fault(CodeSettingValue, out.Span, quote(name)+" takes a text", "", "put it in quotes")
 	case v.Word != "" || v.Expr.name() != "" && settingWord(name, v.Expr.name()):
-		out.Word = v.Word
-		if v.Word == "" {
-			out.Word = v.Expr.name()
-		}
+		out.Word = cmp.Or(v.Word, v.Expr.name())
 		if !settingWord(name, out.Word) {
 			c.badValue(name, out.Span, out.Word, quote(name)+" cannot be "+quote(out.Word))
 		}

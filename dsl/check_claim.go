@@ -206,10 +206,7 @@ func (c *checker) everClaim(e *Expect, who *word, outcome string) {
 func (c *checker) unknownClaim(s *subject, name string, at Span) {
 	said := s.N.name()
 	if name == "nobody" || said == "holds" || said == "believes" {
-		what := said
-		if what == "" {
-			what = "holds"
-		}
+		what := cmp.Or(said, "holds")
 		c.fault(CodeUnknownClaim, at, "this claim needs a time", "Holders and beliefs change over time.", "write `expect at T "+name+" "+what+"`")
 		return
 	}

@@ -1,5 +1,7 @@
 package dsl
 
+import "cmp"
+
 // hole reads a number that is left open.
 func (r *exprReader) hole(t *term) Expr {
 	c, at := r.c, r.c.f.span(t.Any.Pos, t.EndPos)
@@ -131,10 +133,7 @@ func (c *checker) maybeNames() {
 	top := c.scopes[0]
 	for _, r := range c.maybes {
 		name := r.maybe.Name
-		let := r.scope.lets[name]
-		if let == nil {
-			let = top.lets[name]
-		}
+		let := cmp.Or(r.scope.lets[name], top.lets[name])
 		if let == nil && r.scope != top && top.maybes[name] != nil {
 			c.fault(CodeDuplicate, r.maybe.Span, "two lines are called "+quote(name), "The name is how `where` and --set refer to a line that may be there.", "give one of them another name")
 			continue

@@ -162,7 +162,7 @@ func (c *checker) lockSettings(list []*settingLine) []*Setting {
 	return out
 }
 
-// lockLine and guardedLine look at where a declaration stands; declare has read it.
+// lockLine looks at where a declaration stands; declare has read it.
 func (c *checker) lockLine(w *word) {
 	if c.top().kind == blockFrame {
 		c.fault(CodeMisplaced, c.f.rowSpan(c.row), quote(w.Text)+" stands at the top level", "The locks and resources of a file are the same in all of its blocks.", "move it out of the block")

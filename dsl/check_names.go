@@ -249,14 +249,12 @@ func literalServers(sc, top *scope, lost bool) (int64, bool) {
 	if sc.block != nil && slices.ContainsFunc(sc.block.Axes, func(a *Axis) bool { return a.Name == "servers" }) {
 		return 0, false
 	}
-	for _, at := range [...]*scope{sc, top} {
-		if s := at.settings["servers"]; s != nil {
-			n, ok := s.Value.Expr.(*Num)
-			if !ok {
-				return 0, false
-			}
-			return n.Value, true
+	if s := cmp.Or(sc.settings["servers"], top.settings["servers"]); s != nil {
+		n, ok := s.Value.Expr.(*Num)
+		if !ok {
+			return 0, false
 		}
+		return n.Value, true
 	}
 	return defaultServers, !lost
 }

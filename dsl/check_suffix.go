@@ -17,10 +17,8 @@ func (it *item) kind() (kind, once string) {
 		kind = "on"
 	case it.Quorum != nil:
 		kind = "quorum"
-	case it.Shared != "":
-		kind = "shared"
-	case it.Steal != "":
-		kind = "steal"
+	case it.Flag != "":
+		kind = it.Flag
 	case it.Timeout:
 		return "timeout", "give up"
 	case it.Value != nil && it.Value.Unless:
@@ -29,8 +27,6 @@ func (it *item) kind() (kind, once string) {
 		return "if", "value"
 	case it.GiveUp != nil:
 		kind = "give up"
-	case it.Afresh != "":
-		kind = "afresh"
 	case it.Retry != nil:
 		kind = "retry"
 	case it.Wait != nil:
@@ -39,8 +35,6 @@ func (it *item) kind() (kind, once string) {
 		kind = it.Number.Word
 	case it.As != nil:
 		kind = "as"
-	case it.Recreate != "":
-		kind = "recreate"
 	case it.If != nil:
 		kind = "if"
 	case it.Guard != nil && it.Guard.Before != nil:
@@ -205,16 +199,16 @@ func (c *checker) item(s *Step, it *item) {
 	case it.Text != nil:
 		s.Text = unquote(it.Text.Text)
 	case it.TTL != nil:
-		s.TTL = &TTL{Span: at, None: it.TTL.None != ""}
+		s.TTL = &TTL{Span: at, None: it.TTL.N == nil}
 		if it.TTL.N != nil {
 			c.endless(it.TTL.N, "write `ttl none`")
 			s.TTL.N = c.number(it.TTL.N)
 		}
 	case it.On != nil:
 		s.On = c.servers(it.On)
-	case it.Shared != "":
+	case it.Flag == "shared":
 		s.Shared = true
-	case it.Steal != "":
+	case it.Flag == "steal":
 		s.Steal = true
 	case it.Value != nil && (it.Value.Text == nil || it.Value.Text.Text[0] != '"'):
 		word, _ := it.kind()
@@ -234,7 +228,7 @@ func (c *checker) item(s *Step, it *item) {
 		}
 		s.GiveUp = c.number(it.GiveUp.Expr)
 	case it.Quorum != nil:
-		if s.Answered = it.Quorum.Answered != ""; !s.Answered {
+		if s.Answered = it.Quorum.N == nil; !s.Answered {
 			s.Quorum = c.numberOr(it.Quorum.N, []string{"answered"})
 		}
 	case it.Retry != nil:
@@ -263,9 +257,9 @@ func (c *checker) item(s *Step, it *item) {
 		if s.As == "" {
 			c.fault(CodeEmptyName, at, "an owner id cannot be empty", "", "leave `as` out to use the client's name")
 		}
-	case it.Recreate != "":
+	case it.Flag == "recreate":
 		s.Recreate = true
-	case it.Afresh != "":
+	case it.Flag == "afresh":
 		s.Afresh = true
 	case it.If != nil:
 		switch it.If.Text {
@@ -302,12 +296,8 @@ func (c *checker) item(s *Step, it *item) {
 		s.Frozen = true
 	case it.Rate != nil:
 		s.ClockRate, s.ClockPer = c.rate(it.Rate)
-	case it.Jump != nil && it.Jump.N != nil:
-		s.ClockBy = c.number(it.Jump.N)
-	case it.Jump != nil && it.Jump.Neg != nil:
-		s.ClockBy = c.number(it.Jump.Neg)
 	case it.Jump != nil:
-		s.ClockBy = c.number(it.Jump.Any)
+		s.ClockBy = c.number(it.Jump.Expr)
 	}
 }
 

@@ -13,16 +13,20 @@ import (
 const wordMe = "me"
 
 // short tells whether a line stands for several, or for none by itself.
-func (l *line) short() bool {
-	switch {
-	case l.Steps != nil, l.Use != nil:
-		return true
-	case l.After != nil:
-		return l.After.Doing.Use != nil
-	case l.Step != nil && l.Step.Actor != nil:
-		return l.Step.Doing.Use != nil || l.Step.Actor.many()
+func (r *row) short() bool {
+	l := r.tree
+	return l.Steps != nil || r.use() != nil || l.Step != nil && l.Step.Actor != nil && l.Step.Actor.many()
+}
+
+// use returns the `use` of a line, with or without a time; nil if it has none.
+func (r *row) use() *useCall {
+	if d := r.doing(); d != nil {
+		return d.Use
 	}
-	return false
+	if r.tree != nil {
+		return r.tree.Use
+	}
+	return nil
 }
 
 // usesMe reports whether `me` stands in the place of a text. Elsewhere it is an ordinary name.
@@ -247,27 +251,15 @@ const (
 // names lists what in a row a parameter, or `me`, can stand for.
 func (r *row) names() map[nameAt]placeKind {
 	found := map[nameAt]placeKind{}
-	if r.tree != nil {
-		collectNames(reflect.ValueOf(r.tree), placeOfNumber, found)
-	}
-	return found
-}
-
-// collectNames looks at every field of a tree, so that no production can be forgotten.
-func collectNames(v reflect.Value, kind placeKind, found map[nameAt]placeKind) {
-	switch v.Kind() {
-	case reflect.Pointer:
-		if v.IsNil() {
-			return
-		}
-		switch n := v.Interface().(type) {
+	walkTree(reflect.ValueOf(r.tree), func(node any) bool {
+		switch n := node.(type) {
 		case *term:
 			if n.Name != "" {
-				found[nameAt{n.Name, operandPos(n).Offset}] = kind
+				found[nameAt{n.Name, operandPos(n).Offset}] = placeOfNumber
 			}
 		case *bound:
 			if n.Name != "" {
-				found[nameAt{n.Name, n.EndPos.Offset - len(n.Name)}] = kind
+				found[nameAt{n.Name, n.EndPos.Offset - len(n.Name)}] = placeOfNumber
 			}
 		case *item:
 			if n.Unknown != "" {
@@ -277,22 +269,13 @@ func collectNames(v reflect.Value, kind placeKind, found map[nameAt]placeKind) {
 			found[nameAt{n.Text, n.Pos.Offset}] = placeOfText
 		case *useItem:
 			if n.N.name() != "" {
-				kind = placeOfArgument
+				found[nameAt{n.N.name(), n.N.First.Pos.Offset}] = placeOfArgument
+				return false
 			}
 		}
-		collectNames(v.Elem(), kind, found)
-	case reflect.Struct:
-		if v.Type() == reflect.TypeFor[lexer.Position]() {
-			return
-		}
-		for i := range v.NumField() {
-			collectNames(v.Field(i), kind, found)
-		}
-	case reflect.Slice:
-		for i := range v.Len() {
-			collectNames(v.Index(i), kind, found)
-		}
-	}
+		return true
+	})
+	return found
 }
 
 // unused suspects steps that nothing uses, and used ones that are empty. It tells whether there are empty ones.
@@ -308,12 +291,8 @@ func (w *writer) unused() (empty bool) {
 			for _, t := range r.tokens {
 				use(t.Value)
 			}
-		case r.tree != nil && r.tree.Use != nil:
-			use(r.tree.Use.Name.Text)
-		case r.tree != nil && r.tree.After != nil && r.tree.After.Doing.Use != nil:
-			use(r.tree.After.Doing.Use.Name.Text)
-		case r.tree != nil && r.tree.Step != nil && r.tree.Step.Doing != nil && r.tree.Step.Doing.Use != nil:
-			use(r.tree.Step.Doing.Use.Name.Text)
+		case r.use() != nil:
+			use(r.use().Name.Text)
 		}
 	}
 	for _, r := range w.f.rows {

@@ -281,11 +281,7 @@ func (w *writer) clientRange(c *clients) []string {
 	default:
 		names := make([]string, 0, to-from+1)
 		for n := from; n <= to; n++ {
-			if a[0] == '0' {
-				names = append(names, fmt.Sprintf("%s%0*d", stem, len(a), n))
-			} else {
-				names = append(names, stem+itoa(int(n)))
-			}
+			names = append(names, fmt.Sprintf("%s%0*d", stem, len(a), n))
 		}
 		return names
 	}

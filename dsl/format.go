@@ -282,12 +282,8 @@ func (r *row) calls(t lexer.Token) bool {
 		return false
 	case tree.Steps != nil:
 		return t.Pos == tree.Steps.Word.Pos
-	case tree.Use != nil:
-		return t.Pos == tree.Use.Word.Pos
-	case tree.After != nil:
-		return t.Pos == tree.After.Doing.pos()
 	}
-	return tree.Step != nil && tree.Step.Doing != nil && t.Pos == tree.Step.Doing.pos()
+	return r.use() != nil && t.Pos == r.use().Word.Pos
 }
 
 func join(words []spelling) string {

@@ -57,13 +57,10 @@ var topicAliases = []habit{
 
 var aliasOf = sync.OnceValue(func() map[string]string {
 	m := byWord(topicAliases)
-	known := map[string]bool{}
-	for _, n := range TopicNames() {
-		known[n] = true
-	}
+	known := TopicNames()
 	for _, s := range settingRules {
 		for _, w := range s.Words {
-			if !known[w] && w != "number" && w != "text" && w != "off" && m[w] == "" {
+			if !slices.Contains(known, w) && w != "number" && w != "text" && w != "off" && m[w] == "" {
 				m[w] = s.Name
 			}
 		}
@@ -87,10 +84,8 @@ func TopicGroups() []TopicGroup {
 // TopicNames lists every word that has a page.
 func TopicNames() []string {
 	var out []string
-	for _, g := range topicGroups() {
-		for _, t := range g.list {
-			out = append(out, t.name)
-		}
+	for _, g := range TopicGroups() {
+		out = append(out, g.Names...)
 	}
 	return out
 }

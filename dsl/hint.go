@@ -25,12 +25,7 @@ func (p *place) end() bool { return p.i == len(p.row.tokens) }
 func (p *place) first() string { return p.row.tokens[0].Value }
 
 // token gives a token counted from the place; an empty one outside of the line.
-func (p *place) token(by int) lexer.Token {
-	if k := p.i + by; k >= 0 && k < len(p.row.tokens) {
-		return p.row.tokens[k]
-	}
-	return lexer.Token{}
-}
+func (p *place) token(by int) lexer.Token { return tokenLine(p.row.tokens).at(p.i + by) }
 
 // has tells whether a word stands before the place.
 func (p *place) has(words ...string) bool {

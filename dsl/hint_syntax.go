@@ -12,10 +12,7 @@ import (
 // unexpected words a line that the grammar does not take: where it stopped, and what could have stood there. expected
 // starts with the production that the parser expected; "" if it expected nothing more.
 func (f *file) unexpected(r *row, pos lexer.Position, expected string) {
-	i := 0
-	for i < len(r.tokens) && r.tokens[i].Pos.Offset < pos.Offset {
-		i++
-	}
+	i := r.index(pos)
 	last := r.tokens[len(r.tokens)-1]
 	end := after(last.Pos, last.Value)
 	at, found := f.span(end, end), "the end of the line"
@@ -23,7 +20,7 @@ func (f *file) unexpected(r *row, pos lexer.Position, expected string) {
 		at, found = f.tokenSpan(r.tokens[i]), quote(r.tokens[i].Value)
 	}
 	if i < len(r.tokens) && f.misnamed[r.tokens[i].Value] {
-		r.bad, f.broken = true, true
+		r.bad, r.tree, f.broken = true, nil, true
 		return
 	}
 	if n, ok := numberAround(r.groupedNumbers(), pos.Offset); ok { // no list can stand here
@@ -34,10 +31,7 @@ func (f *file) unexpected(r *row, pos lexer.Position, expected string) {
 		f.syntaxFaultWith(r, CodeSyntax, f.textSpan(r.tokens[from].Pos, word), quote(word)+" is not a word of the language", "", didYouMean(word, hyphenWords(), ""))
 		return
 	}
-	var before lexer.Token
-	if i > 0 {
-		before = r.tokens[i-1]
-	}
+	before := tokenLine(r.tokens).at(i - 1)
 	want := wanted(expected, before.Value)
 	p := place{row: r, i: i, before: before, want: want, named: f.named, isLet: f.isLet}
 	p.t = p.token(0)
@@ -209,15 +203,11 @@ func joinedWord(tokens []lexer.Token) string {
 }
 
 // unknownWord tells whether a line holds a word that the checker will answer; named are the locks and resources.
-func (l *line) unknownWord(named map[string]bool) bool {
-	var d *doing
+func (r *row) unknownWord(named map[string]bool) bool {
+	l, d := r.tree, r.doing()
 	switch {
 	case l.Unknown != nil:
 		return true
-	case l.After != nil:
-		d = l.After.Doing
-	case l.Step != nil:
-		d = l.Step.Doing
 	case l.Expect != nil:
 		cl := l.Expect.Claim
 		if s := cl.Subject; s != nil && (s.Lost != "" || slices.Contains(OutcomeWords(), s.N.name())) {

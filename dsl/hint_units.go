@@ -27,12 +27,7 @@ func (f *file) explainUnits(d *Diagnostic) {
 
 // detachedUnit finds a time such as `10 s`. It is only asked about lines with an error, since `at 10 s read` is about a client s.
 func (f *file) detachedUnit(r *row) (first lexer.Token, text string) {
-	word := func(i int) string {
-		if i < 0 || i >= len(r.tokens) {
-			return ""
-		}
-		return r.tokens[i].Value
-	}
+	word := func(i int) string { return tokenLine(r.tokens).at(i).Value }
 	followsActor := func(i int) bool {
 		return isVerb(word(i)) || slices.Contains(append(OutcomeWords(), "holds", "believes", "use", ","), word(i)) || strings.HasPrefix(word(i), `"`)
 	}

@@ -288,13 +288,7 @@ func (f *file) checkTokens(r *row) bool {
 
 // oddHint says what to write in place of a character that means nothing.
 func oddHint(r *row, i int) string {
-	var before, next lexer.Token
-	if i > 0 {
-		before = r.tokens[i-1]
-	}
-	if i+1 < len(r.tokens) {
-		next = r.tokens[i+1]
-	}
+	before, next := tokenLine(r.tokens).at(i-1), tokenLine(r.tokens).at(i+1)
 	if isFence(strings.TrimSpace(r.text)) {
 		return "a Markdown fence must surround the whole file; `dlock test FILE.md` runs the blocks of a document"
 	}
@@ -392,16 +386,16 @@ func (f *file) parseRow(lex *lexer.PeekingLexer, r *row, inSteps bool) {
 	tree, err := parseLine(lex)
 	if err == nil {
 		next := lex.Peek()
+		r.tree = tree // a syntax fault removes it
 		switch {
 		case next.EOF() || next.Type == tokNewline:
-			r.tree = tree
-			f.short = f.short || tree.short() || r.usesMe()
+			f.short = f.short || r.short() || r.usesMe()
 			if at := r.bareOwner(); at > 0 && !inSteps {
 				f.unexpected(r, r.tokens[at].Pos, "Quoted")
 			}
-		case tree.unknownWord(f.named):
+		case r.unknownWord(f.named):
 			// The checker says more about the word than can be said about what follows it.
-			r.tree, f.broken = tree, true
+			f.broken = true
 		default:
 			f.unexpected(r, next.Pos, "")
 		}

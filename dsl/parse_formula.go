@@ -56,12 +56,6 @@ type (
 		Plus   *sign
 		Expr   *expr
 	}
-	jump struct {
-		Plus *sign // +20, -5, any -3..3
-		N    *expr
-		Neg  *expr
-		Any  *expr
-	}
 
 	// sign is a sign that belongs to what follows it: the minus of -1, the plus of +1, not.
 	sign struct {
@@ -183,23 +177,6 @@ func (m *moment) Parse(lex *lexer.PeekingLexer) error {
 	var err error
 	m.Expr, err = parseExpr(lex)
 	m.EndPos = lex.RawPeek().Pos
-	return err
-}
-
-// Parse implements participle.Parseable.
-func (j *jump) Parse(lex *lexer.PeekingLexer) error {
-	var err error
-	switch lex.Peek().Value {
-	case "+":
-		j.Plus = parseSign(lex, "+")
-		j.N, err = parseExpr(lex)
-	case "-":
-		j.Neg, err = parseExpr(lex)
-	case "any":
-		j.Any, err = parseExpr(lex)
-	default:
-		return participle.NextMatch
-	}
 	return err
 }
 

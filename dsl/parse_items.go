@@ -10,36 +10,33 @@ import (
 type (
 	// item is a part of a line after its verb. Its first word says what it is.
 	item struct {
-		Pos      lexer.Position
-		EndPos   lexer.Position
-		Text     *quoted      // "A"
-		TTL      *ttl         // ttl N, ttl none
-		On       []*servers   // on s1 s3..s5
-		Quorum   *quorum      // quorum N, quorum answered
-		Shared   string       // shared
-		Steal    string       // steal
-		GiveUp   *moment      // give up +N
-		Timeout  bool         // GiveUp is spelled timeout N
-		Afresh   string       // afresh
-		Retry    *retry       // retry every K [until T]
-		Wait     *wait        // wait [until T] [every K], in any order
-		Number   *suffixValue // a row of numberSuffixes
-		As       *ownerID     // as "id"
-		Recreate string       // recreate
-		If       *word        // if checked, if valid
-		Value    *valueTest   // if value "x", unless value "x"
-		Guard    *guard       // guard before T, guard version, guard lock
-		Arrives  *message     // arrives T or never [at s3]
-		Reply    *message     // reply T or lost [from s3]
-		For      *expr        // for N
-		Until    *moment      // until T
-		Stop     string       // stop
-		Lose     string       // empty, wiped
-		Frozen   string       // frozen
-		To       *word        // to WORD
-		Rate     *expr        // rate 3/2
-		Jump     *jump        // +20, -5, any -3..3
-		Unknown  string       // any other word or number
+		Pos     lexer.Position
+		EndPos  lexer.Position
+		Text    *quoted       // "A"
+		TTL     *numberOrWord // ttl N, ttl none
+		On      []*servers    // on s1 s3..s5
+		Quorum  *numberOrWord // quorum N, quorum answered
+		Flag    string        // a word that stands alone: shared, steal, afresh, recreate
+		GiveUp  *moment       // give up +N
+		Timeout bool          // GiveUp is spelled timeout N
+		Retry   *retry        // retry every K [until T]
+		Wait    *wait         // wait [until T] [every K], in any order
+		Number  *suffixValue  // a row of numberSuffixes
+		As      *ownerID      // as "id"
+		If      *word         // if checked, if valid
+		Value   *valueTest    // if value "x", unless value "x"
+		Guard   *guard        // guard before T, guard version, guard lock
+		Arrives *message      // arrives T or never [at s3]
+		Reply   *message      // reply T or lost [from s3]
+		For     *expr         // for N
+		Until   *moment       // until T
+		Stop    string        // stop
+		Lose    string        // empty, wiped
+		Frozen  string        // frozen
+		To      *word         // to WORD
+		Rate    *expr         // rate 3/2
+		Jump    *moment       // +20, -5, any -3..3
+		Unknown string        // any other word or number
 	}
 	suffixValue struct {
 		Word string
@@ -49,13 +46,9 @@ type (
 		Unless bool
 		Text   *ownerID // nil if it is missing
 	}
-	ttl struct {
-		None string
-		N    *expr
-	}
-	quorum struct {
-		Answered string
-		N        *expr
+	// numberOrWord is a number, or the one word that can replace it.
+	numberOrWord struct {
+		N *expr // nil for the word
 	}
 	retry struct {
 		K     *expr
@@ -104,14 +97,8 @@ func (it *item) Parse(lex *lexer.PeekingLexer) error {
 	}
 	var err error
 	switch first.Value {
-	case "shared":
-		it.Shared = lex.Next().Value
-	case "steal":
-		it.Steal = lex.Next().Value
-	case "afresh":
-		it.Afresh = lex.Next().Value
-	case "recreate":
-		it.Recreate = lex.Next().Value
+	case "shared", "steal", "afresh", "recreate":
+		it.Flag = lex.Next().Value
 	case "stop":
 		it.Stop = lex.Next().Value
 	case "empty", "wiped":
@@ -119,8 +106,7 @@ func (it *item) Parse(lex *lexer.PeekingLexer) error {
 	case "frozen":
 		it.Frozen = lex.Next().Value
 	case "+", "-", "any":
-		it.Jump = new(jump)
-		err = it.Jump.Parse(lex)
+		it.Jump, err = parseMoment(lex)
 	case "ttl", "on", "quorum", "give", "timeout", "unless", "retry", "wait", "as", "if", "guard", "arrives", "reply", "for", "until", "to", "rate":
 		lex.Next()
 		err = it.parseRest(lex, first.Value)
@@ -151,21 +137,11 @@ func (it *item) Parse(lex *lexer.PeekingLexer) error {
 func (it *item) parseRest(lex *lexer.PeekingLexer, first string) (err error) {
 	switch first {
 	case "ttl":
-		it.TTL = new(ttl)
-		if skip(lex, "none") {
-			it.TTL.None = "none"
-			return nil
-		}
-		it.TTL.N, err = parseExpr(lex)
+		it.TTL, err = parseNumberOr(lex, "none")
 	case "on":
 		it.On, err = parseServers(lex)
 	case "quorum":
-		it.Quorum = new(quorum)
-		if skip(lex, "answered") {
-			it.Quorum.Answered = "answered"
-			return nil
-		}
-		it.Quorum.N, err = parseExpr(lex)
+		it.Quorum, err = parseNumberOr(lex, "answered")
 	case "give":
 		if err = expect(lex, "up"); err == nil {
 			it.GiveUp, err = parseMoment(lex)
@@ -229,6 +205,14 @@ func parseValueTest(lex *lexer.PeekingLexer, unless bool) *valueTest {
 		lex.Next()
 	}
 	return v
+}
+
+func parseNumberOr(lex *lexer.PeekingLexer, word string) (*numberOrWord, error) {
+	if skip(lex, word) {
+		return &numberOrWord{}, nil
+	}
+	n, err := parseExpr(lex)
+	return &numberOrWord{n}, err
 }
 
 func parseWait(lex *lexer.PeekingLexer) (*wait, error) {

@@ -19,7 +19,7 @@ func TestVocabularyIsWhole(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, line := range regexp.MustCompile(`(parser:|case |skip\(|expect\().*`).FindAll(grammar, -1) {
+		for _, line := range regexp.MustCompile(`(parser:|case |skip\(|expect\(|parseNumberOr\().*`).FindAll(grammar, -1) {
 			for _, m := range regexp.MustCompile(`['"]([a-z][a-z-]*)['"]`).FindAllSubmatch(line, -1) {
 				literals[string(m[1])] = true
 			}

@@ -42,9 +42,8 @@ type window struct {
 	hole         int32       // 1 plus the late hole that the start waits for
 	fixedEnd     bool        // the end waits for none
 	reach        engine.Tick // the furthest end of this and all earlier windows of the client
-	reachLine    int32       // the line and start of the pause that reaches it
-	reachStart   engine.Tick
-	src          *stepCheck // the pause itself
+	reachStart   engine.Tick // of the pause that reaches it
+	src          *stepCheck  // the pause itself
 	reachSrc     *stepCheck
 }
 
@@ -238,10 +237,10 @@ func (b *Binder) checkPaused() {
 	})
 	for i := range b.windows {
 		w := &b.windows[i]
-		w.reach, w.reachLine, w.reachStart, w.reachSrc = w.end, w.line, w.start, w.src
+		w.reach, w.reachStart, w.reachSrc = w.end, w.start, w.src
 		if i > 0 && b.windows[i-1].client == w.client && b.windows[i-1].reach > w.end {
 			prev := &b.windows[i-1]
-			w.reach, w.reachLine, w.reachStart, w.reachSrc = prev.reach, prev.reachLine, prev.reachStart, prev.reachSrc
+			w.reach, w.reachStart, w.reachSrc = prev.reach, prev.reachStart, prev.reachSrc
 		}
 	}
 	for i := range b.plan.checks {

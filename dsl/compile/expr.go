@@ -288,10 +288,8 @@ func encodeWord(setting, word string) (int64, bool) {
 	if word == "number" || word == "text" {
 		return 0, false
 	}
-	for i, w := range dsl.SettingWords(setting) {
-		if w == word {
-			return firstWord + int64(i), true
-		}
+	if i := slices.Index(dsl.SettingWords(setting), word); i >= 0 {
+		return firstWord + int64(i), true
 	}
 	return 0, false
 }

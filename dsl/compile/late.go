@@ -46,10 +46,7 @@ func (d *dependences) of(c code) dependence {
 			d.stack = append(d.stack, dependence{plus: -1})
 		case opSlot, opMargin:
 			d.stack = append(d.stack, d.nodes[in.arg])
-		case opNeg, opNot:
-			d.stack[n-1].plus = -1
-		case opAnd, opOr:
-			// The code jumps over the other side or drops this one; both count.
+		case opNeg, opNot, opAnd, opOr: // `and` and `or` jump over the other side or drop this one; both count
 			d.stack[n-1].plus = -1
 		default:
 			x, y := d.stack[n-2], d.stack[n-1]

@@ -139,10 +139,6 @@ func cellText(at []Value) string {
 
 // Varies tells whether a setting may differ between the cells or members of the plan.
 func (p *Plan) Varies(setting string) bool {
-	for i := range numSettings {
-		if n := &p.sc.nodes[i]; n.name == setting {
-			return n.varies
-		}
-	}
-	return false
+	i := settingIndex(setting)
+	return i >= 0 && p.sc.nodes[i].varies
 }

@@ -29,7 +29,7 @@ func (b *Binder) checkJudge() {
 // opening is a line that opens a session, at the tick from first on.
 type opening struct {
 	check *stepCheck // the connect
-	root  int32      // the step of the schedule that it belongs to
+	root  *stepCheck // the step of the schedule that it belongs to
 }
 
 // checkSessions finds the steps that need a session which no line opens, and those of the schedule that come before every line that
@@ -39,11 +39,11 @@ func (b *Binder) checkSessions() {
 		return
 	}
 	var opens []opening
-	root := engine.None
+	var root *stepCheck
 	for i := range b.plan.checks {
 		c := &b.plan.checks[i]
 		if c.root {
-			root = c.step
+			root = c
 		}
 		if b.prog.Steps[c.step].Verb == engine.Connect && !b.gone[c.step] && !b.bad[c.step] {
 			opens = append(opens, opening{c, root})
@@ -65,7 +65,7 @@ func (b *Binder) checkSessions() {
 			if late == nil {
 				late = &opens[k]
 			}
-			early = early || b.mayOpen(&b.prog.Steps[opens[k].root], s)
+			early = early || b.mayOpen(&b.prog.Steps[opens[k].root.step], s)
 		}
 		switch {
 		case late == nil:
@@ -122,7 +122,7 @@ func (b *Binder) mayOpen(open, use *engine.Step) bool {
 }
 
 func (b *Binder) usedEarly(c *stepCheck, s *engine.Step, late *opening) {
-	open := &b.prog.Steps[late.root]
+	open := &b.prog.Steps[late.root.step]
 	first, detail := open.At, ""
 	if open.Hole != s.Hole {
 		b.pickLast(open)
@@ -134,16 +134,6 @@ func (b *Binder) usedEarly(c *stepCheck, s *engine.Step, late *opening) {
 		detail, hint = "Within a tick the lines of the file are done from top to bottom.", "write it below the line that opens the session"
 	}
 	b.faults.advise(dsl.CodeEarlySession, c.src.Span, fmt.Sprintf("the session that this needs is opened at %s, on line %d", b.time(first), line), detail,
-		b.exclude(hint, []int32{c.step, late.check.step}, compare(firstTick(c.src), ">=", firstTick(b.rootOf(late)))))
+		b.exclude(hint, []int32{c.step, late.check.step}, compare(firstTick(c.src), ">=", firstTick(late.root.src))))
 	b.pickLate(open.Hole, -1)
-}
-
-// rootOf gives the line of the schedule that an opening belongs to.
-func (b *Binder) rootOf(o *opening) *dsl.Step {
-	for i := range b.plan.checks {
-		if b.plan.checks[i].step == o.root {
-			return b.plan.checks[i].src
-		}
-	}
-	return o.check.src
 }

@@ -240,18 +240,13 @@ func (t *tester) keepTrue(ctx context.Context, all []probes) error {
 		if len(all[k]) == 0 {
 			continue
 		}
-		judged, err := t.judged(ctx, nil, k, all[k])
-		if judged == nil && err == nil { // one of them cannot be said in this file
-			if all[k], err = t.sayable(ctx, nil, k, all[k]); err == nil {
-				judged, err = t.judged(ctx, nil, k, all[k])
-			}
-		}
+		some, judged, err := t.judgeSayable(ctx, nil, k, all[k])
 		if err != nil {
 			return err
 		}
 		var kept probes
 		for i, c := range judged {
-			text := all[k][i]
+			text := some[i]
 			if c.Proposed != "" {
 				text = "expect " + c.Proposed
 			}
@@ -262,6 +257,17 @@ func (t *tester) keepTrue(ctx context.Context, all []probes) error {
 		all[k] = kept
 	}
 	return nil
+}
+
+// judgeSayable is judged without the claims that are errors, such as one about a client who is gone. It returns the others too.
+func (t *tester) judgeSayable(ctx context.Context, edits []edit.Edit, k int, some probes) (probes, []study.Claim, error) {
+	judged, err := t.judged(ctx, edits, k, some)
+	if judged == nil && err == nil {
+		if some, err = t.sayable(ctx, edits, k, some); err == nil {
+			judged, err = t.judged(ctx, edits, k, some)
+		}
+	}
+	return some, judged, err
 }
 
 // judged gives the verdicts about some claims of a block of a text with some edits; none if one of them is an error.
@@ -305,13 +311,8 @@ func (t *tester) sayable(ctx context.Context, edits []edit.Edit, k int, all prob
 func (t *tester) noticing(ctx context.Context, m *Mutant, all []probes) ([]probes, error) {
 	fail := make([]probes, len(all))
 	for _, d := range m.Differs {
-		k, some := d.Block, all[d.Block]
-		judged, err := t.judged(ctx, m.edits, k, some)
-		if judged == nil && err == nil { // a claim names a client who is gone
-			if some, err = t.sayable(ctx, m.edits, k, some); err == nil {
-				judged, err = t.judged(ctx, m.edits, k, some)
-			}
-		}
+		k := d.Block
+		some, judged, err := t.judgeSayable(ctx, m.edits, k, all[k])
 		if err != nil {
 			return nil, err
 		}
@@ -326,10 +327,7 @@ func (t *tester) noticing(ctx context.Context, m *Mutant, all []probes) ([]probe
 
 // cover takes the claim that notices most, then the one that notices most of the rest, and so on.
 func (t *tester) cover(open []int, all []probes, fails [][]probes) {
-	left := make([]bool, len(open))
-	for i := range left {
-		left[i] = true
-	}
+	left := slices.Repeat([]bool{true}, len(open))
 	for {
 		var best Proposal
 		var which []int

@@ -99,10 +99,7 @@ func (r Rule) allows(rec *engine.Record, rep *audit.Report) bool {
 // standings gives for each client that writes the least that any of its writes has behind it.
 func standings(rec *engine.Record) map[string]standing {
 	first := func(n int, of func(i int) (int32, engine.Moment)) []engine.Moment {
-		all := make([]engine.Moment, len(rec.Program.Clients))
-		for i := range all {
-			all[i] = engine.Never()
-		}
+		all := slices.Repeat([]engine.Moment{engine.Never()}, len(rec.Program.Clients))
 		for i := range n {
 			if c, m := of(i); m.Before(all[c]) {
 				all[c] = m

@@ -12,7 +12,6 @@ import (
 func (t *tracer) told(client int32, m engine.Moment) {
 	grant, yes, asked := engine.None, engine.None, engine.None
 	loss := map[engine.Verb]int32{}
-	var order []engine.Verb
 	for i := range t.rec.Events {
 		e := &t.rec.Events[i]
 		if e.Client != client || !e.At.Before(m) {
@@ -35,7 +34,6 @@ func (t *tracer) told(client int32, m engine.Moment) {
 			}
 			if _, known := loss[verb]; !known {
 				loss[verb] = int32(i)
-				order = append(order, verb)
 			}
 		case e.Verb == engine.Acquire && e.Outcome != engine.Sent:
 			asked = int32(i)
@@ -47,10 +45,8 @@ func (t *tracer) told(client int32, m engine.Moment) {
 	}
 	t.event(grant)
 	t.event(yes)
-	for _, verb := range order {
-		if i, ok := loss[verb]; ok {
-			t.event(i)
-		}
+	for _, i := range loss { // the chain is sorted later
+		t.event(i)
 	}
 }
 

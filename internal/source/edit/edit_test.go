@@ -25,7 +25,7 @@ func TestDropBlock(t *testing.T) {
 	}
 }
 
-func TestSetNumber(t *testing.T) {
+func TestSetTime(t *testing.T) {
 	for _, c := range []struct {
 		text string
 		v    int64
@@ -45,7 +45,7 @@ func TestSetNumber(t *testing.T) {
 		for _, e := range []dsl.Expr{script.Steps[0].When.At, script.Steps[0].ClockBy} {
 			dsl.WalkExpr(e, func(e dsl.Expr) bool {
 				if a, ok := e.(*dsl.Any); ok {
-					d = d.With(d.SetNumber(a.Hole.Span, c.v))
+					d = d.With(d.SetTime(a.Hole.Span, c.v, false))
 				}
 				return true
 			})

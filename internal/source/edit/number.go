@@ -5,9 +5,6 @@ import (
 	"dlock/internal/source/duration"
 )
 
-// Number returns the literal for a count, or for a time in a file without units.
-func Number(v int64) string { return duration.Format(v, false) }
-
 // Value returns the value of a literal. It reports false for a token that is no number.
 func Value(t dsl.Token) (int64, bool) {
 	v, _, err := duration.Parse(t.Text)
@@ -20,11 +17,8 @@ func HasUnit(t dsl.Token) bool {
 	return unit > 0
 }
 
-// SetNumber replaces an expression or a hole by a value. It removes parentheses that are no longer needed, and gives a clock jump
-// its sign.
-func (d *Doc) SetNumber(at dsl.Span, v int64) Edit { return d.SetTime(at, v, false) }
-
-// SetTime is SetNumber for a value that is written as a duration if millis is set.
+// SetTime replaces an expression or a hole by a value. It removes parentheses that are no longer needed, and gives a clock jump
+// its sign. The value is written as a duration if millis is set.
 func (d *Doc) SetTime(at dsl.Span, v int64, millis bool) Edit {
 	s, first := d.Find(at.Start.Offset)
 	_, last := d.Find(at.End.Offset - 1)
