@@ -7,7 +7,7 @@ import (
 )
 
 func TestApplyResolvesOverlaps(t *testing.T) {
-	got := Apply("abcdef", Edit{1, 2, "x"}, Delete(1, 4), Edit{2, 3, "y"}, Insert(1, "1"), Insert(1, "2"), Insert(4, "3"))
+	got := Apply("abcdef", Edit{Lo: 1, Hi: 2, Text: "x"}, Delete(1, 4), Edit{Lo: 2, Hi: 3, Text: "y"}, Insert(1, "1"), Insert(1, "2"), Insert(4, "3"))
 	if got != "a123ef" {
 		t.Error(got)
 	}

@@ -196,7 +196,8 @@ func (m *model) add(p *engine.Program, slice int64) error {
 
 // modelledSettings are those that a model follows; any other one has to be at its default.
 var modelledSettings = feature.Allow[engine.Settings]("Servers", "Quorum", "Fencing", "FenceAt", "Leases", "Handback", "Tokens", "OwnerCheck",
-	"Initial", "Horizon")
+	"Initial", "Horizon",
+	"Margin", "Counted", "DeadlockAfter", "DeadlineAfter") // these have no effect without a field that is not listed
 
 // supported checks the settings.
 func (m *model) supported() error {
