@@ -96,7 +96,7 @@ func (s *Server) Restart(ctx context.Context, empty bool) error {
 	limited, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("was not ready within %v", timeout))
 	defer cancel()
 	if err := s.launch(limited, empty); err != nil {
-		s.kill()
+		s.stop() // not a crash, so a server that is still starting may free its shared memory
 		return cmp.Or(ctx.Err(), err)
 	}
 	return nil
@@ -119,7 +119,7 @@ func (s *Server) launch(ctx context.Context, empty bool) (err error) {
 // reset empties the folder, runs the setup and starts the companions.
 func (s *Server) reset(ctx context.Context) error {
 	s.stopCompanions()
-	// The folder itself stays: Postgres finds the shared memory of a crashed predecessor by its inode.
+	// The folder itself stays, and so keeps its owner.
 	entries, err := os.ReadDir(s.dir.path)
 	for _, entry := range entries {
 		err = cmp.Or(err, removeTree(filepath.Join(s.dir.path, entry.Name())))
@@ -207,13 +207,18 @@ func (s *Server) exitError(name string, p *process) error {
 func (s *Server) Close() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.main != nil {
-		s.main.stop()
-	}
-	s.main, s.closed = nil, true
+	s.stop()
+	s.closed = true
 	s.stopCompanions()
 	closeAll(s.ports...)
 	s.dir.remove()
+}
+
+func (s *Server) stop() {
+	if s.main != nil {
+		s.main.stop()
+		s.main = nil
+	}
 }
 
 func (s *Server) stopCompanions() {

@@ -3,6 +3,7 @@
 package adapter
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"testing"
@@ -69,6 +70,23 @@ func TestStopSignalIsNotSentInACrash(t *testing.T) {
 	s.Close()
 	if got := contents(a.Dir, "stops"); got != "x" {
 		t.Errorf("got %d signals, want 1", len(got))
+	}
+}
+
+func TestCancelledStartSendsStopSignal(t *testing.T) {
+	a := load(t, manifest{Server: &ServerSpec{StopSignal: "TERM", Start: sh(`trap 'printf x > stops; exit' TERM; sleep 600 & printf x > up; wait`, "{port}")}})
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	ended := make(chan error, 1)
+	go func() {
+		_, err := a.StartServer(ctx)
+		ended <- err
+	}()
+	eventually(t, "the server runs", func() bool { return contents(a.Dir, "up") != "" })
+	cancel()
+	wantError(t, <-ended, context.Canceled.Error())
+	if contents(a.Dir, "stops") == "" {
+		t.Error("the server was killed without its stop signal")
 	}
 }
 
