@@ -3,15 +3,12 @@ package judge
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 
 	"dlock/dsl"
 	"dlock/dsl/compile"
-	"dlock/internal/replay"
 	"dlock/internal/study"
 )
 
@@ -24,6 +21,7 @@ type Plan struct {
 type block struct {
 	*study.Prepared
 	script  *dsl.Script
+	over    []compile.Override
 	running sync.WaitGroup
 	result  study.Item
 	err     error
@@ -75,7 +73,7 @@ func (j *Judge) Plan(s *dsl.Script, over []compile.Override, chosen func(name st
 		if chosen != nil && !chosen(p.Name) {
 			continue
 		}
-		b := &block{Prepared: p, script: s}
+		b := &block{Prepared: p, script: s, over: over}
 		plan.blocks = append(plan.blocks, b)
 		switch {
 		case p.Program == nil:
@@ -97,8 +95,8 @@ func (j *Judge) fitAlone(b *block, adapted dsl.Script, i int, over []compile.Ove
 		b.Prepared = alone[0]
 		return true
 	}
-	d := ds[slices.IndexFunc(ds, func(d dsl.Diagnostic) bool { return d.Severity == dsl.Error })]
-	b.skip(fmt.Sprintf("%s%s, with the settings of %s", onLine(d.Span.Start.Line), d.Summary, j.Name))
+	d := &ds[slices.IndexFunc(ds, func(d dsl.Diagnostic) bool { return d.Severity == dsl.Error })]
+	j.refuseConflict(b, d)
 	return false
 }
 
@@ -109,52 +107,6 @@ func prepare(s *dsl.Script, over []compile.Override) ([]*study.Prepared, dsl.Dia
 		return nil, ds
 	}
 	return st.Prepare()
-}
-
-// maxRefusals is how many refusals of a run are spelled out.
-const maxRefusals = 5
-
-// refuse skips a block if there are refusals. Each reason is given once, with its first line.
-func (b *block) refuse(refusals []replay.Refusal) {
-	var said []string
-	seen := map[string]bool{}
-	for _, r := range refusals {
-		if text := "`" + r.Word + "`: " + r.Reason; !seen[text] {
-			seen[text] = true
-			said = append(said, onLine(cmp.Or(r.Line, b.settingLine(r.Word)))+text)
-		}
-	}
-	if more := len(said) - maxRefusals; more > 0 {
-		said = append(said[:maxRefusals], fmt.Sprintf("and %d more", more))
-	}
-	if len(said) > 0 {
-		b.skip(strings.Join(said, "; "))
-	}
-}
-
-func onLine(line int) string {
-	if line == 0 {
-		return ""
-	}
-	return fmt.Sprintf("line %d: ", line)
-}
-
-// settingLine returns the line that gives a setting its value in the block, directly or through a profile; 0 if there is none.
-func (b *block) settingLine(name string) int {
-	settings := b.script.Settings
-	for _, own := range b.script.Blocks {
-		if own.Name == b.Name {
-			settings = slices.Concat(settings, own.Settings)
-		}
-	}
-	for _, l := range b.script.Locks {
-		settings = slices.Concat(settings, l.Settings)
-	}
-	lines := map[string]int{}
-	for _, s := range settings {
-		lines[s.Name] = s.Span.Start.Line
-	}
-	return cmp.Or(lines[name], lines["profile"])
 }
 
 // defaults returns the adapter's profile and settings as lines that precede the file's own. Durations apply only to files with units.
