@@ -157,6 +157,7 @@ func (c *checker) step(s *engine.Step) {
 	switch s.Verb {
 	case engine.Acquire:
 		c.need(s.Wait, "wait", "wait")
+		c.need(namesOwner(s), "as", "owner")
 		c.need(s.Shared, "shared", "shared")
 		c.need(s.Watchdog > 0 && !c.info.Has("renew"), "watchdog", "watchdog")
 		c.refuse(s.Servers.Len() > 0 && s.Servers.Len() < c.p.Settings.Servers, "on", "the library chooses its servers; use `cut`")
@@ -171,7 +172,7 @@ func (c *checker) step(s *engine.Step) {
 	if hasTTL(s) && c.p.Settings.Leases {
 		c.ttl(s.TTL)
 	}
-	if s.As {
+	if s.As || s.Verb == engine.Connect && s.Owner != s.Client { // a connect never has Step.As
 		c.owner(s)
 	}
 	if !s.Verb.AtResource() {
@@ -197,7 +198,6 @@ func (c *checker) ttl(ttl engine.Tick) {
 // owner checks an `as`. A process has one session at a time, and only an acquire carries an owner id.
 func (c *checker) owner(s *engine.Step) {
 	if c.p.SessionOf(s.Owner) == 0 {
-		c.need(s.Verb == engine.Acquire, "as", "owner")
 		c.refuse(s.Verb != engine.Acquire, "as", "only an acquire can name an owner")
 		return
 	}

@@ -23,6 +23,8 @@ func TestRefusals(t *testing.T) {
 		`at 0 A connect ttl 5 as "s"; at 1 B acquire as "s"`:          "1 connect, 2 as",
 		`servers 3; quorum 1; at 0 A acquire ttl 5 on s1`:             "0 quorum, 3 on",
 		`servers 5; fencing on; lock-delay 2; at 0 A acquire ttl 5`:   "0 servers, 0 fencing, 0 lock-delay",
+		`at 0 A acquire ttl 5 as "x"; at 1 B release as "x"`:          "1 as, 2 as",
+		`at 0 A connect ttl 5 as "s"; at 1 B connect ttl 5 as "s"`:    "1 connect, 1 as, 2 connect, 2 as",
 		`at 0 A acquire ttl 5; at 100000 A release`:                   "0 run",
 	} {
 		var got []string

@@ -79,3 +79,18 @@ func serversIn(p *engine.Program, span engine.Span) []int32 {
 	}
 	return all
 }
+
+// namesOwner reports whether a step is an acquire outside a session with another id than its client's name. Step.As is false for it.
+func namesOwner(s *engine.Step) bool {
+	return s.Verb == engine.Acquire && !s.InSession && s.Owner != s.Client
+}
+
+// ownerID returns the owner id of an acquire, or "" if the library may choose one. A client's name counts if another client uses it.
+func ownerID(p *engine.Program, s *engine.Step) string {
+	for i := range p.Steps {
+		if o := &p.Steps[i]; !s.InSession && namesOwner(o) && o.Owner == s.Owner {
+			return p.Owners[s.Owner]
+		}
+	}
+	return ""
+}

@@ -147,10 +147,7 @@ func (d *driver) encode(o *engine.Op, s *engine.Step, ttl time.Duration) adapter
 	case engine.Connect:
 		r.KeepaliveMS = ms(s.Watchdog)
 	case engine.Acquire:
-		r.Shared, r.TimeoutMS = s.Shared, ms(s.GiveUp)
-		if s.As && !s.InSession {
-			r.Owner = d.p.Owners[s.Owner]
-		}
+		r.Shared, r.TimeoutMS, r.Owner = s.Shared, ms(s.GiveUp), ownerID(d.p, s)
 		if d.lock.libraryRenews(s) {
 			r.WatchdogMS = ms(s.Watchdog)
 		}
