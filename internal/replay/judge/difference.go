@@ -11,13 +11,16 @@ import (
 )
 
 // firstDifference compares each client's events on their own, since the order of two clients within a tick is a race.
-func firstDifference(model, replayed *engine.Record, tolerance engine.Tick) *study.Deviation {
+func firstDifference(model, replayed *engine.Record, end, tolerance engine.Tick) *study.Deviation {
 	want, got := clientEvents(model), clientEvents(replayed)
 	var first *study.Deviation
 	for _, client := range model.Program.Clients {
 		w, g := want[client], got[client]
 		for len(w) > 0 && len(g) > 0 && same(&w[0], &g[0], tolerance) {
 			w, g = w[1:], g[1:]
+		}
+		if len(g) == 0 { // the library had no chance to report a loss that is due after the end of the replay
+			w = slices.DeleteFunc(w, func(e trace.Event) bool { return e.Verb == lossVerb && engine.Tick(e.Tick) > end })
 		}
 		earlier := g
 		if len(g) == 0 || len(w) > 0 && w[0].Tick < g[0].Tick {

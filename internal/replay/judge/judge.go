@@ -186,8 +186,8 @@ func (j *Judge) once(ctx context.Context, p *study.Prepared) (*study.Run, error)
 	on := &study.Real{Adapter: j.Name, Library: j.Library, TickMillis: res.Tick.Milliseconds(), Tolerance: tolerance,
 		Tokens: j.tokens, Serverless: j.serverless, Laws: laws, Notes: res.Notes}
 	if model := engine.Run(p.Program); model.Limit == engine.NoLimit {
-		on.Model, on.Difference = "the simulation", firstDifference(model, res.Record, tolerance)
-		on.OutcomeDifference = firstDifference(model, res.Record, engine.Forever)
+		on.Model, on.Difference = "the simulation", firstDifference(model, res.Record, res.End, tolerance)
+		on.OutcomeDifference = firstDifference(model, res.Record, res.End, engine.Forever)
 		if p.Profile != "" {
 			on.Model = "profile " + p.Profile
 		}

@@ -214,3 +214,15 @@ func TestReplaysRunSideBySideAndReportInOrder(t *testing.T) {
 		t.Errorf("%v, %v", order, err)
 	}
 }
+
+func TestLossAfterTheEndIsNoDifference(t *testing.T) {
+	record := func(settings string) *engine.Record {
+		return engine.Run(planOf(t, &Judge{lock: &fake{}}, settings+"at 0 A acquire ttl 10\n").blocks[0].Program)
+	}
+	losesAt6, silent := record("profile kubernetes\n"), record("")
+	for end, want := range map[engine.Tick]bool{5: false, 6: true} {
+		if got := firstDifference(losesAt6, silent, end, 0); (got != nil) != want {
+			t.Errorf("end %d: difference %+v", end, got)
+		}
+	}
+}
