@@ -317,6 +317,9 @@ func (a *Auditor) lets(s *slot, rec *engine.Record, who *asker, now engine.Tick)
 	var clock, end engine.Tick
 	over := s.over
 	if next, ok := a.keptForEver(s.lease); ok {
+		if together && who.ttl > 0 {
+			return true, true // just after a renewal it lives, also by the asker's shorter ttl
+		}
 		now, over = min(now, next), false // it is never older than just before a renewal
 	}
 	switch set.Judge {

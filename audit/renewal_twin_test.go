@@ -3,8 +3,10 @@ package audit
 import (
 	"maps"
 	"slices"
+	"testing"
 
 	"dlock/engine"
+	"dlock/internal/testutil/randprog"
 )
 
 func twinDeadlock(rec *engine.Record) bool { return len(twinStuck(rec, twinKept(rec)[0])) > 0 }
@@ -160,4 +162,13 @@ func twinKeepsUp(rec *engine.Record, start *engine.Event, l *engine.Lease) engin
 		return 0
 	}
 	return first
+}
+
+// With judge caller-ttl, a reentrant client's own lease admits it just after each renewal, however short the ttl it asks for.
+func TestOwnRenewedLeaseIsNoDeadlock(t *testing.T) {
+	for _, p := range []*engine.Program{randprog.New(2975, randprog.All), randprog.New(2011, randprog.All|randprog.Queues)} {
+		if n := Judge(engine.Run(p)).Counts[Deadlock]; n != 0 {
+			t.Errorf("deadlock %d, want 0", n)
+		}
+	}
 }
