@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 )
@@ -37,6 +38,9 @@ func TestArchitectureMatchesTheTree(t *testing.T) {
 
 // A schedule in an editor, a browser or a Go test must not be able to start an adapter.
 func TestOnlyTheCommandLineImportsReplay(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Wine has no go command; the test runs on the other systems")
+	}
 	list := exec.CommandContext(t.Context(), "go", "list", "-e", "-f", "{{.ImportPath}} {{.Deps}}", "./...")
 	list.Dir = "../.."
 	out, err := list.Output()
