@@ -51,7 +51,7 @@ linters:
         model:
           list-mode: strict
           files: ["**/engine/**.go", "**/audit/*.go", "!$test"]
-          allow: [cmp, container/heap, errors, iter, math$, math/bits, slices, sort, strconv, strings, dlock/engine$, dlock/internal/sim]
+          allow: [cmp, container/heap, encoding/binary, errors, iter, math$, math/bits, slices, sort, strconv, strings, dlock/engine$, dlock/internal/sim]
         language:
           list-mode: strict
           files: ["**/dsl/**.go", "**/internal/{source,sim}/**.go", "!$test"]
@@ -182,7 +182,7 @@ linters:
       - linters: [forbidigo]
         path: ^cmd/[a-z-]+/main\.go$
       - linters: [forbidigo]
-        path: ^internal/(testutil|cli/templates)/
+        path: ^internal/testutil/
       - linters: [forbidigo]
         path: ^(engine|internal/sim)/
         text: lies open

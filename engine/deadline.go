@@ -83,7 +83,7 @@ func (w *World) queueTimer(id int32) {
 		return
 	}
 	t.queued, t.pending = at, true
-	w.Push(Item{Tick: at, Line: -1, Server: None, Client: None, Kind: ItemDeadline, Of: id})
+	w.Push(Item{Tick: at, Line: -1, Server: id, Client: None, Kind: ItemDeadline, Of: id}) // ordered by id, not by when it was queued
 }
 
 // reclockTimers looks at a client's deadlines again after its clock changed.
@@ -131,31 +131,8 @@ func (w *World) checkDeadline(id int32) {
 	}
 }
 
-// Timer is a client's renewal deadline for a lock, as package walk saves it. Unless it is armed, only Grant is set.
-type Timer struct {
-	Grant   int32 // the acquire that the client's belief rests on, or None
-	Step    int32 // whose "when lost" block runs
-	Reading Tick  // of the client's clock at the deadline
-	Armed   bool
-	Trying  bool // a background renewal was sent since the last successful answer
-	Queued  bool // the queue has an item that checks it
-}
-
-// Timer returns a client's deadline for a lock. The program must have a renew-deadline.
-func (w *World) Timer(client, lock int32) Timer {
-	t, grant := &w.timers[w.timerOf(client, lock, 0)], w.Standing(client, lock).grantStep(None)
-	if !t.armed {
-		return Timer{Grant: grant}
-	}
-	return Timer{Grant: grant, Step: t.step, Reading: t.reading, Armed: true, Trying: t.trying, Queued: t.pending && w.firesAt(t) <= MaxTick}
-}
-
-// RestoreTimer sets a deadline after Clear, once the client has been restored.
-func (w *World) RestoreTimer(client, lock int32, t Timer) {
-	id := w.timerOf(client, lock, 0)
-	w.Standing(client, lock).granted = t.Grant + 1
-	w.timers[id] = timer{client: client, lock: lock, step: t.Step, reading: t.Reading, armed: t.Armed, trying: t.Trying}
-	if t.Queued {
-		w.queueTimer(id)
-	}
+// moreDeadlines reports whether an item is a deadline that is followed by another in its tick. Every holder whose deadline is due gives
+// up before a lock passes on or a watch fires.
+func (w *World) moreDeadlines(it *Item) bool {
+	return it.Kind == ItemDeadline && len(w.Queue) > 0 && w.Queue[0].Kind == ItemDeadline && w.Queue[0].Tick == it.Tick
 }

@@ -91,6 +91,9 @@ func (w *World) Do(it Item) {
 	case ItemDetect:
 		w.detectDeadlock(it.Of)
 	}
+	if w.moreDeadlines(&it) {
+		return
+	}
 	if w.p.Settings.LossNotice == LossByWatch {
 		w.fireWatches()
 	}

@@ -22,7 +22,7 @@ type Op struct {
 	Background bool
 	Recreate   bool
 	Wants      int32 // check, renew: its client's wish for the lock at the send
-	Learned    bool  // acquire: what LearnedSince says of the time before a walker set the state
+	Learned    bool  // acquire: a walker may set it to make LearnedSince ignore the moment of the send
 
 	Asked  int32 // servers asked
 	Out    int32 // answers that may still come

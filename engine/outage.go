@@ -55,6 +55,5 @@ func (w *World) closeConnections(client int32) {
 }
 
 func (w *World) openedInThisLife(s *Server, client int32) bool {
-	o := &w.Ops[s.Op]
-	return o.Client == client && o.Life == w.Clients[client].Life
+	return w.rec.Leases[s.Lease].Client == client && s.life == w.Clients[client].Life
 }

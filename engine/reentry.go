@@ -57,7 +57,7 @@ func (w *World) exitAt(part int32) bool {
 func (w *World) uncount(o *Op, v *Vote) {
 	part := w.placeOf(&w.rec.Leases[v.Lease])
 	w.Settle(part)
-	if s := &w.Servers[part]; !v.Returned && s.Crash == None && !w.isCut(o.Client, v.Server) && s.Held && s.Lease == v.Lease {
+	if s := &w.Servers[part]; !v.Returned && s.Crash == None && !w.isCut(o.Client, v.Server) && s.Live && s.Lease == v.Lease {
 		v.Returned = w.exitAt(part)
 	}
 }

@@ -25,6 +25,7 @@ type Server struct {
 	Edition  int32  // judge observed: of the record, as it is now
 	Voters   uint64 // the clients that were voted into the living lease, as bits; a walker asks for them, of at most 64 clients
 	ttl      Tick   // of the last vote or renewal
+	life     int32  // of the client that opened the lease
 	nesting  nesting
 }
 
@@ -137,7 +138,7 @@ func (w *World) openLease(id, sv int32) {
 		*counter++
 		token = *counter
 	}
-	s.Shared, s.Session, s.nesting = o.Shared, 0, nesting{}
+	s.Shared, s.Session, s.life, s.nesting = o.Shared, 0, o.Life, nesting{}
 	if o.Verb == Acquire {
 		s.Session = o.Session
 	}
@@ -172,7 +173,7 @@ func (w *World) moveLease(sv int32, o *Op) {
 		l.Start, l.End, l.Ended, l.Line = w.Now, Never(), Open, o.Line
 		w.rec.Leases = append(w.rec.Leases, l)
 		s.Lease = int32(len(w.rec.Leases) - 1)
-		s.Live = true
+		s.Live, s.Voters = true, 1<<l.Client
 	}
 	if o.Verb == Acquire && s.Session != o.Session { // the holder asks again, in another way than before
 		s.Session, w.rec.Leases[s.Lease].Session = o.Session, o.Session

@@ -82,7 +82,8 @@ func (w *World) stand(id, sv int32) {
 		w.watchSession(o.Session)
 	}
 	if set := &w.p.Settings; set.DeadlockCheck && w.Now.Tick+set.DeadlockAfter <= MaxTick {
-		w.Push(Item{Tick: w.Now.Tick + set.DeadlockAfter, Server: None, Client: None, Kind: ItemDetect, Of: id})
+		// Server 0 puts it after the expiries of its tick.
+		w.Push(Item{Tick: w.Now.Tick + set.DeadlockAfter, Server: 0, Client: None, Kind: ItemDetect, Of: id})
 	}
 	if set := w.p.SettingsOf(o.Lock); set.Reentrant {
 		if n, _ := w.hadBefore(id); n >= set.Quorum {
@@ -122,13 +123,11 @@ func (w *World) stirs(it *Item) bool {
 	switch it.Kind {
 	case ItemStep, ItemEvery:
 		switch v := w.p.Steps[it.Of].Verb; v {
-		case Notice, Assume, Pause, WatchdogStop:
+		case Notice, Pause, WatchdogStop:
 			return false
 		default:
 			return !v.AtResource()
 		}
-	case ItemDeadline: // every holder whose deadline is in this tick gives up before a lock passes on
-		return len(w.Queue) == 0 || w.Queue[0].Kind != ItemDeadline || w.Queue[0].Tick > it.Tick
 	case ItemLand, ItemReply, ItemSilent:
 		return !w.Ops[it.Of].Verb.AtResource()
 	}
@@ -150,7 +149,7 @@ func (w *World) pass(lock int32) {
 		place := &w.rec.Places[w.Ops[id].Place]
 		switch free := next <= w.Now.Tick; {
 		case free:
-			next = Forever // what it waits for now is its client
+			next = w.ownExpiry(&w.Ops[id]) // what it waits for now is its client
 			if place.Turn == Never() {
 				place.Turn = w.Now
 			}
@@ -170,6 +169,25 @@ func (w *World) pass(lock int32) {
 		w.wake(lock, next)
 		return
 	}
+}
+
+// ownExpiry returns the next tick at which a lease of a waiter's owner ends, or Forever. A lock that was free for the waiter only by
+// re-entry can close then, for its lock-delay.
+func (w *World) ownExpiry(o *Op) Tick {
+	set, next := w.p.SettingsOf(o.Lock), Forever
+	for sv, end := w.parts(o.Lock); sv < end; sv++ {
+		for part := sv; part != None; part = w.next(part) {
+			w.Settle(part)
+			switch s := &w.Servers[part]; {
+			case !w.owns(s, o):
+			case set.Judge == JudgeCallerTTL:
+				next = min(next, s.Clock.Reaches(s.LastVote.Plus(set.TTL(o.TTL)), w.Now.Tick))
+			default:
+				next = min(next, s.Due)
+			}
+		}
+	}
+	return next
 }
 
 // wake sees to it that a queue is looked at when a tick begins.
@@ -279,6 +297,9 @@ func (w *World) takeTurn(id int32) bool {
 
 // nextMoment lets what follows in a piece of work be a moment of its own.
 func (w *World) nextMoment() {
+	if walker, ok := w.walker.(interface{ EndMoment() }); ok {
+		walker.EndMoment()
+	}
 	w.seq++
 	w.Now.Seq = w.seq
 }
@@ -321,7 +342,9 @@ func (w *World) look(t int32) {
 			return
 		}
 		w.Ops[id].Decided = true
-		w.denied(&w.Ops[id])
+		if w.denied(&w.Ops[id]); w.rec.Trials[tr.Record].End != TrialOpen { // a pause put the look off until the wait was over
+			return
+		}
 	}
 	w.nextMoment()
 	w.rec.Trials[tr.Record].Polls++

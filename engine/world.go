@@ -8,7 +8,6 @@ import "slices"
 //   - Begin, Again, Clear and Finish, to lay out a world and to close its record;
 //   - Push, Remove and Do, to do what the queue holds in another order;
 //   - Settle, Value and AddVote, to end a lease that is over, to make a value and to record a vote;
-//   - Timer and RestoreTimer, to save and restore a renewal deadline;
 //   - Actor, LineOf, LastPromise and LearnedSince, which only answer.
 type World struct {
 	p       *Program
@@ -172,15 +171,23 @@ func (w *World) start(p *Program, rec *Record) {
 	}
 }
 
+// restoredMoments is how many moments of a restored tick are reserved for the past.
+const restoredMoments = 2*MaxWork + 1
+
 // Clear forgets what happened, but for the values, and what is to come. The walker then sets what is open at a tick.
 func (w *World) Clear(now Tick) {
 	values := w.rec.Values
 	w.rec.reset(w.p)
 	w.rec.Values = values
-	w.Now, w.seq, w.age, w.requests, w.Work = Moment{now, 0}, 0, 0, 0, 0
+	w.Now, w.seq, w.age, w.requests, w.Work = Moment{now, 0}, restoredMoments, 0, 0, 0
 	w.Queue, w.Ops, w.Answers, w.Trials, w.Chain = w.Queue[:0], w.Ops[:0], w.Answers[:0], w.Trials[:0], w.Chain[:0]
 	w.noVotes()
-	w.Seen = w.Seen[:0]
+	w.Seen, w.nextWatch = w.Seen[:0], 0
+	clear(w.timers)
+	clear(w.Queued)
+	for i := range w.Waiters {
+		w.Waiters[i], w.Wakes[i] = w.Waiters[i][:0], Forever
+	}
 	for i := range w.Held {
 		w.Held[i] = None
 	}

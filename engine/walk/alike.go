@@ -121,7 +121,7 @@ func (a *alike) add(p *engine.Program, i, root int32) {
 			a.texts[p.Texts[s.Text]] = i
 		}
 	}
-	if s.Verb == engine.Acquire && s.Owner != c && int(s.Owner) < len(p.Clients) {
+	if namesOwner(s) && s.Owner != c && int(s.Owner) < len(p.Clients) {
 		a.single(s.Owner)
 	}
 	if first, taken := a.lines[s.Line]; !taken {
@@ -141,6 +141,10 @@ func (a *alike) add(p *engine.Program, i, root int32) {
 			a.add(p, k, root)
 		}
 	}
+}
+
+func namesOwner(s *engine.Step) bool {
+	return s.Verb == engine.Acquire || s.Verb == engine.Connect || s.As
 }
 
 func (a *alike) single(c int32) {

@@ -1,6 +1,9 @@
 package walk
 
-import "dlock/engine"
+import (
+	"dlock/engine"
+	"dlock/internal/sim/walkhook"
+)
 
 // standsAlone looks for a ready piece of work of which it does not matter when in the tick it is done: it and each of the
 // others leave the same world in either order. Of the n! orders of n such pieces, n of them differ only in its place, so it
@@ -16,15 +19,15 @@ func (w *Walk) standsAlone(now engine.Tick) bool {
 	if due != len(w.ready) {
 		return false
 	}
-	w.touch = w.touch[:0]
-	for _, r := range w.ready {
-		t := w.touches(&w.world.Queue[r])
-		if t.more {
-			return false
-		}
-		w.touch = append(w.touch, t)
+	// What looks harmless now may not be so after another piece has changed the lock.
+	changed, known := w.touchAll(0)
+	if known && changed != 0 {
+		_, known = w.touchAll(changed)
 	}
-	for i := range w.touch {
+	if !known {
+		return false
+	}
+	for i := range w.movable() {
 		x, alone := w.touch[i], true
 		for k := range w.touch {
 			o := w.touch[k]
@@ -33,6 +36,45 @@ func (w *Walk) standsAlone(now engine.Tick) bool {
 		if alone {
 			w.ready[0], w.ready[i] = w.ready[i], w.ready[0]
 			return true
+		}
+	}
+	return false
+}
+
+// movable returns how many of the ready pieces may be taken without a fork.
+func (w *Walk) movable() int {
+	if w.reduction == walkhook.ReduceFirst {
+		return 1
+	}
+	return len(w.ready)
+}
+
+// touchAll fills in what the ready pieces touch if some locks may change in this tick, and returns the locks that they change.
+func (w *Walk) touchAll(changing things) (changed things, known bool) {
+	w.touch = w.touch[:0]
+	for _, r := range w.ready {
+		t := w.touches(&w.world.Queue[r], changing)
+		if t.more {
+			return 0, false
+		}
+		w.touch, changed = append(w.touch, t), changed|t.writes&allLocks
+	}
+	return changed, changed == 0 || !w.uses.watches && !w.wakesSomebody()
+}
+
+// wakesSomebody reports whether a grant to a waiter could add work to this tick, or change the work that the waiter has in it.
+func (w *Walk) wakesSomebody() bool {
+	for _, queue := range w.world.Waiters {
+		for _, id := range queue {
+			o := &w.world.Ops[id]
+			if !w.about[o.Step].prompt || w.uses.deadlines && o.Session == 0 || w.world.Clients[o.Client].PausedUntil > w.world.Queue[0].Tick {
+				return true
+			}
+			for _, r := range w.ready {
+				if it := &w.world.Queue[r]; it.Client == o.Client && !w.background(it) {
+					return true
+				}
+			}
 		}
 	}
 	return false
@@ -48,11 +90,15 @@ type touch struct {
 // belief that ends before another begins is not the same as after it; and each resource.
 type things uint64
 
-const allBeliefs things = (1<<engine.MaxLocks - 1) << engine.MaxLocks
+const (
+	allLocks   things = 1<<engine.MaxLocks - 1
+	allBeliefs        = allLocks << engine.MaxLocks
+)
 
 // about is what a step names, as sets.
 type about struct {
 	prompt                           bool // it takes no time and nothing follows it in its tick
+	promptDenial                     bool // the same if it is denied
 	lock, beliefs, resource, guarded things
 }
 
@@ -61,9 +107,10 @@ func aboutSteps(p *engine.Program, list []about) []about {
 	list = resize(list, len(p.Steps))
 	for i := range p.Steps {
 		s := &p.Steps[i]
-		a := about{prompt: prompt(p, s), lock: 1 << s.Lock, beliefs: 1 << (engine.MaxLocks + s.Lock), resource: 1 << (2*engine.MaxLocks + s.Of)}
+		a := about{prompt: prompt(p, s, ^uint32(0)), promptDenial: prompt(p, s, 1<<engine.Denied),
+			lock: 1 << s.Lock, beliefs: 1 << (engine.MaxLocks + s.Lock), resource: 1 << (2*engine.MaxLocks + s.Of)}
 		for r := range int32(p.ResourceCount()) {
-			if p.GuardOf(r) == s.Lock {
+			if p.GuardOf(r) == s.Lock && p.SettingsOf(s.Lock).FenceAt == engine.FenceAtGrant {
 				a.guarded |= 1 << (2*engine.MaxLocks + r)
 			}
 		}
@@ -73,25 +120,25 @@ func aboutSteps(p *engine.Program, list []about) []about {
 }
 
 // touches gives what a piece does as things stand. A client's own lease changes by nobody else's work while owners are
-// checked, each client has an id of its own and no clock is touched: then asking for it is no look at the lock.
-func (w *Walk) touches(it *engine.Item) touch {
+// checked and each client has an id of its own: then asking for it is no look at the lock.
+func (w *Walk) touches(it *engine.Item, changing things) touch {
 	step := it.Of
 	switch it.Kind {
 	case engine.ItemStep:
 	case engine.ItemPoll:
 		step = w.world.Trials[it.Of].Step
-		if it.Tick > w.world.Trials[it.Of].Until || it.Tick > w.world.Horizon {
+		if !w.open(it.Of) || it.Tick > w.world.Trials[it.Of].Until || it.Tick > w.world.Horizon {
 			return touch{more: true}
 		}
 	default:
-		return touch{more: true}
+		return touch{more: !w.background(it)}
 	}
-	of := &w.about[step]
-	if !of.prompt {
+	of, s := &w.about[step], &w.p.Steps[step]
+	refused := s.Verb == engine.Acquire && changing&of.lock == 0 && !w.uses.fairness && w.refused(s, it.Tick)
+	if !of.prompt && !(refused && of.promptDenial) {
 		return touch{more: true}
 	}
 	var t touch
-	s := &w.p.Steps[step]
 	set := w.p.SettingsOf(s.Lock)
 	switch s.Verb {
 	case engine.Acquire:
@@ -99,20 +146,21 @@ func (w *Walk) touches(it *engine.Item) touch {
 		if set.Reentrant {
 			t.reads |= of.beliefs // a refusal ends one
 		}
-		if !w.refused(s, it.Tick) {
-			t.writes = of.lock | of.beliefs
-			if set.FenceAt == engine.FenceAtGrant {
-				t.writes |= of.guarded
-			}
-			t.more = s.Also.Len() > 0 || w.uses.deadlines // a deadline may pass in the tick of its grant
+		if !refused {
+			t.writes = of.lock | of.beliefs | of.guarded
+			t.more = s.Also.Len() > 0 || w.uses.deadlines && !s.InSession // a deadline may pass in the tick of its grant
 		}
+		t.more = t.more || s.InSession && !w.sessionLives(s, it.Tick) || s.Wait && (s.RetryUntil != engine.Forever || it.Tick >= w.world.Horizon)
 	case engine.Release:
 		t.reads = of.beliefs
 		if !w.empty(s, it.Tick) {
 			t.reads, t.writes = of.lock|of.beliefs, of.lock
 		}
+		if t.writes != 0 && w.uses.queues || w.uses.nesting { // the lock may pass on, or be downgraded
+			t.writes |= of.beliefs | of.guarded
+		}
 	case engine.Renew:
-		t.reads, t.writes = of.lock, of.lock|of.beliefs
+		t.reads, t.writes = of.lock, of.lock|of.beliefs|of.guarded
 		t.more = w.uses.deadlines
 	case engine.Check:
 		t.reads = of.lock | of.beliefs
@@ -133,11 +181,16 @@ func (w *Walk) touches(it *engine.Item) touch {
 			t.reads |= of.beliefs // a refusal ends one
 		}
 		t.more = s.Guards&^(engine.GuardVersion|engine.GuardLock|engine.GuardBefore|engine.GuardOnce) != 0 // what another guard looks at is not known here
+	case engine.Connect:
+		t.more = !w.background(it)
 	case engine.Notice:
 		t.reads = of.beliefs
 	case engine.Assume:
-		t.writes = of.beliefs
-	case engine.WatchdogStop:
+		t.writes, t.more = of.beliefs, w.uses.nesting // an upgrade may bypass the queue
+	case engine.Pause:
+		t.more = w.uses.watches || w.uses.queues && w.standing(s.Client, false)
+	case engine.WatchdogStop, engine.KeepaliveStop:
+		t.more = w.uses.watches
 	default:
 		t.more = true
 	}
@@ -151,13 +204,12 @@ func (w *Walk) touches(it *engine.Item) touch {
 // refused tells whether an acquire would be turned away by every server it asks, now and as long as nothing changes the
 // lock: then it changes nothing but its client.
 func (w *Walk) refused(s *engine.Step, now engine.Tick) bool {
-	if s.Steal || !w.uses.ownLease && w.p.SettingsOf(s.Lock).Judge != engine.JudgeObserved {
+	if s.Steal || s.Wait || w.uses.places || !w.uses.ownLease && w.p.SettingsOf(s.Lock).Judge != engine.JudgeObserved {
 		return false
 	}
-	cuts := w.world.Cuts[int(s.Client)*(len(w.world.Servers)+1):]
 	for sv, end := w.parts(s.Lock); sv < end; sv++ {
 		srv := &w.world.Servers[sv]
-		if srv.Crash != engine.None || w.uses.cuts && cuts[sv] != 0 || !srv.Live || srv.Due <= now || srv.Owner == s.Owner {
+		if !w.reaches(s.Client, sv) || !srv.Held || srv.Owner == s.Owner || !w.closedAt(srv, now) {
 			return false
 		}
 		if over, seen := w.lastSight(s.Client, sv); seen && w.world.Clients[s.Client].Clock.At(now) >= over {
@@ -167,9 +219,18 @@ func (w *Walk) refused(s *engine.Step, now engine.Tick) bool {
 	return true
 }
 
+// closedAt reports whether a server's lease, or the lock-delay after it, lasts beyond the start of a tick.
+func (w *Walk) closedAt(s *engine.Server, now engine.Tick) bool {
+	end := s.Ended
+	if s.Live {
+		end = s.Due
+	}
+	return s.Live && now < end || !w.uses.clocks && now < end+w.p.SettingsOf(s.Lock).LockDelay
+}
+
 // empty tells whether a release would find nothing of its client's to give back, and the client relies on nothing any more.
 func (w *Walk) empty(s *engine.Step, now engine.Tick) bool {
-	if !w.uses.ownLease {
+	if !w.uses.ownLease || w.uses.places {
 		return false
 	}
 	for sv, end := w.parts(s.Lock); sv < end; sv++ {
@@ -183,11 +244,11 @@ func (w *Walk) empty(s *engine.Step, now engine.Tick) bool {
 	return true
 }
 
-// prompt tells whether a step takes no time and no step of its blocks may fall into its own tick.
-func prompt(p *engine.Program, s *engine.Step) bool {
+// prompt tells whether a step takes no time and no step of its blocks for some outcomes may fall into its own tick.
+func prompt(p *engine.Program, s *engine.Step, outcomes uint32) bool {
 	for b := s.Blocks.Lo; b < s.Blocks.Hi; b++ {
 		for c := p.Blocks[b].Steps.Lo; c < p.Blocks[b].Steps.Hi; c++ {
-			if p.Steps[c].At < 1 {
+			if p.Blocks[b].On&outcomes != 0 && p.Steps[c].At < 1 {
 				return false
 			}
 		}

@@ -1,12 +1,6 @@
 package walk
 
-import (
-	"dlock/engine"
-	"dlock/internal/sim/walkhook"
-)
-
-//nolint:gochecknoinits // the engine cannot import this package
-func init() { walkhook.New = func() any { return machineAdapter{New()} } }
+import "dlock/engine"
 
 // machineAdapter gives a Walk the signatures of engine.Machine's deprecated methods, which know one lock and one resource.
 type machineAdapter struct{ *Walk }

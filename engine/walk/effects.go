@@ -13,7 +13,7 @@ func repeated(p *engine.Program, again []bool) []bool {
 	seen, every := make([]bool, len(again)), false
 	for i := range p.Steps {
 		s := &p.Steps[i]
-		every = every || s.Repeat == engine.Every
+		every = every || s.Repeats()
 		if s.Verb == engine.Do {
 			e := int(s.Of)*len(p.Effects) + int(s.Text)
 			again[e], seen[e] = seen[e], true
@@ -25,21 +25,18 @@ func repeated(p *engine.Program, again []bool) []bool {
 	return again
 }
 
-// saveEffects writes which effects were carried out, and which of them the resource still knows.
-func (w *Walk) saveEffects(out *writer) {
-	for i, e := range w.world.Effects {
-		if w.again[i] {
-			out.flags(e.Done, w.uses.once && e.Known)
+// effects encodes which effects were carried out, and which of them the resource still knows.
+func (c *codec) effects() {
+	for i := range c.world.Effects {
+		e := &c.world.Effects[i]
+		if c.load {
+			*e = engine.Effect{}
 		}
-	}
-}
-
-func (w *Walk) loadEffects(r *reader) {
-	for i := range w.world.Effects {
-		w.world.Effects[i] = engine.Effect{}
-		if w.again[i] {
-			f := r.byte()
-			w.world.Effects[i] = engine.Effect{Done: f&1 != 0, Known: f&2 != 0}
+		if !c.again[i] {
+			continue
+		}
+		if c.flag(&e.Done); c.uses.once {
+			c.flag(&e.Known)
 		}
 	}
 }

@@ -1,6 +1,9 @@
 package walk
 
-import "dlock/engine"
+import (
+	"dlock/engine"
+	"dlock/internal/sim/walkhook"
+)
 
 // ForkKind is what stands open before the next piece of work.
 type ForkKind uint8
@@ -26,15 +29,30 @@ type Fork struct {
 // Look says what stands open now. It does the work that is no choice of anybody's: what a pause holds up, what a crashed
 // client would have done.
 func (w *Walk) Look() Fork {
+	f := w.next()
+	if w.whole || f.Kind == ForkDone {
+		return f
+	}
+	if w.observe(f.Tick); len(w.suspects) > 0 { // so that Settled sees the leases that end meanwhile
+		w.world.Now.Tick = f.Tick
+	}
+	return f
+}
+
+func (w *Walk) next() Fork {
 	if w.rec.Limit != engine.NoLimit {
 		return Fork{}
 	}
 again:
 	for {
+		w.placeFloating()
 		if len(w.world.Queue) == 0 {
 			return Fork{}
 		}
 		if w.world.Queue[0].OfQueue() {
+			if !w.whole {
+				w.observe(w.world.Queue[0].Tick)
+			}
 			w.world.Do(w.world.Remove(0))
 			continue
 		}
@@ -78,8 +96,12 @@ again:
 	w.gather()
 	first := &w.world.Queue[w.ready[0]]
 	if n := int32(len(w.ready)); n > 1 {
-		if !w.whole && w.standsAlone(first.Tick) {
+		switch {
+		case w.whole, w.reduction == walkhook.ReduceNone:
+		case w.standsAlone(first.Tick):
 			return Fork{Kind: ForkStep, N: 1, Tick: first.Tick, Orders: n}
+		case w.floats(first.Tick):
+			return Fork{Kind: ForkStep, N: 1, Tick: first.Tick}
 		}
 		return Fork{Kind: ForkOrder, N: len(w.ready), Tick: first.Tick}
 	}
@@ -105,6 +127,11 @@ func (w *Walk) firstOfActor(it *engine.Item) bool {
 // gone tells whether an item is no work any more: its client is gone, or its watchdog was replaced or stopped.
 func (w *Walk) gone(it *engine.Item) bool {
 	return it.Client != engine.None && (w.world.Clients[it.Client].Crashed && !w.world.Restarts(it) || it.Kind == engine.ItemRenew && !w.world.Watching(it))
+}
+
+// dropped reports whether snapshots leave an item out. The work of a crashed client stays if a restart may come first.
+func (w *Walk) dropped(it *engine.Item) bool {
+	return w.gone(it) && (!w.uses.restarts || it.Kind == engine.ItemRenew)
 }
 
 // heldUp tells whether an item is no work yet, since its client is paused.
@@ -148,20 +175,23 @@ queue:
 
 // Take goes on with a branch of what Look just said.
 func (w *Walk) Take(o Fork, branch int) {
-	editions := len(w.rec.Editions)
-	switch o.Kind {
-	case ForkHole:
+	if o.Kind == ForkHole {
 		w.takeHole(o.Hole, branch)
-	case ForkOrder:
-		w.world.Work++
-		w.world.Do(w.world.Remove(int(w.ready[branch])))
-	default:
-		if o.Orders > 1 {
-			w.slack = append(w.slack, o.Orders)
-		}
-		w.world.Work++
-		w.world.Do(w.world.Remove(int(w.ready[0])))
+		return
 	}
+	if o.Kind != ForkOrder {
+		branch = 0
+	}
+	if o.Orders > 1 {
+		w.slack = append(w.slack, o.Orders)
+	}
+	it, editions := w.world.Remove(int(w.ready[branch])), len(w.rec.Editions)
+	w.floating.count(o.Tick, o.Kind == ForkStep && o.Orders == 0 && len(w.ready) > 1)
+	if it.Tick > w.world.Horizon && !w.whole && w.disturbs(&it) {
+		w.liveness.disturbed = true
+	}
+	w.world.Work++
+	w.world.Do(it)
 	if w.uses.observed && !w.whole {
 		w.noteEditions(editions)
 	}

@@ -43,27 +43,3 @@ func (w *Walk) heapify() {
 		}
 	}
 }
-
-// subtreeHoles gives, for each step, the set of holes that it or a step of its blocks waits for, as bits.
-func subtreeHoles(p *engine.Program, masks []uint64) []uint64 {
-	masks = resize(masks, len(p.Steps))
-	var of func(i int32) uint64
-	of = func(i int32) uint64 {
-		s := &p.Steps[i]
-		var set uint64
-		if s.Hole != 0 {
-			set = 1 << (s.Hole - 1)
-		}
-		for b := s.Blocks.Lo; b < s.Blocks.Hi; b++ {
-			for c := p.Blocks[b].Steps.Lo; c < p.Blocks[b].Steps.Hi; c++ {
-				set |= of(c)
-			}
-		}
-		masks[i] = set
-		return set
-	}
-	for _, r := range p.Roots {
-		of(r)
-	}
-	return masks
-}

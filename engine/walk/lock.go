@@ -1,15 +1,22 @@
 package walk
 
-import "dlock/engine"
+import (
+	"slices"
 
-// Holds tells whether a client's leases of a lock live, by the servers' own clocks, on a quorum of servers that are up. It is for
+	"dlock/engine"
+)
+
+// Holds tells whether a client's exclusive leases of a lock live, by the servers' own clocks, on a quorum of servers that are up. It is for
 // searches, of at most 64 clients; a finished run is judged from its record.
 func (w *Walk) Holds(client, lock int32) bool {
 	n := 0
 	for sv, end := w.parts(lock); sv < end; sv++ {
-		w.world.Settle(sv)
-		if s := &w.world.Servers[sv]; s.Crash == engine.None && s.Live && s.Voters&(1<<client) != 0 {
-			n++
+		for part := sv; part != engine.None; part = w.nextPlace(part) {
+			w.world.Settle(part)
+			if s := &w.world.Servers[part]; s.Crash == engine.None && s.Live && !s.Shared && s.Voters&(1<<client) != 0 {
+				n++
+				break
+			}
 		}
 	}
 	return n >= w.p.SettingsOf(lock).Quorum
@@ -21,51 +28,56 @@ func (w *Walk) parts(lock int32) (first, end int32) {
 	return lock * n, (lock + 1) * n
 }
 
+// nextPlace returns the next place for a lease of the same lock at the same server, or None.
+func (w *Walk) nextPlace(part int32) int32 {
+	if next := w.world.Servers[part].Next; next != 0 {
+		return next
+	}
+	return engine.None
+}
+
+// nthPlace returns a place of a server's part for a lock.
+func (w *Walk) nthPlace(sv, n int32) int32 {
+	for range n {
+		sv = w.nextPlace(sv)
+	}
+	return sv
+}
+
+// firstPlace returns the part by which the record names a place.
+func (w *Walk) firstPlace(part int32) int32 {
+	if s, n := &w.world.Servers[part], int32(w.p.Settings.Servers); s.Place > 0 {
+		return s.Lock*n + part%n
+	}
+	return part
+}
+
+// reaches reports whether a server is up and a client is not cut off from it.
+func (w *Walk) reaches(client, part int32) bool {
+	return w.world.Servers[part].Crash == engine.None && w.world.Cuts[int(client)*(len(w.world.Servers)+1)+int(part)] == 0
+}
+
 // Free tells whether a server's part for a lock would not refuse a client that asks for a ttl at a tick before which nothing happens any more;
 // Forever is the end of time.
 func (w *Walk) Free(client, part int32, ttl, at engine.Tick) bool {
-	s, c := &w.world.Servers[part], &w.world.Clients[client]
-	set := w.p.SettingsOf(s.Lock)
 	if at != engine.Forever {
 		w.world.Now.Tick = max(w.world.Now.Tick, at)
 	}
-	w.world.Settle(part)
-	switch {
-	case s.Crash != engine.None:
-		return false
-	case !s.Held:
-		return true
-	}
-	clock, end, over := s.Clock.At(at), s.Ended, !s.Live
-	switch {
-	case set.Judge == engine.JudgeCaller:
-		clock, end = c.Clock.At(at), s.Stamp
-		over = clock >= end
-	case set.Judge == engine.JudgeCallerTTL:
-		end = s.LastVote.Plus(set.TTL(ttl))
-		over = clock >= end
-	case set.Judge == engine.JudgeObserved:
-		clock, end = c.Clock.At(at), w.unseenExpiry[w.pair(client, part)]
-		if expiry, seen := w.lastSight(client, part); seen {
-			end = expiry
-		}
-		over = clock >= end
-	case s.Live && at == engine.Forever && s.Due != engine.Forever:
-		end, over = s.Stamp, true
-	}
-	if end == engine.Forever || !over {
-		return set.Reentrant && s.Owner == w.world.Standing(client, s.Lock).Owner
-	}
-	return clock >= end.Plus(set.LockDelay)
+	return w.admits(&engine.Step{Client: client, TTL: ttl}, w.world.Standing(client, w.world.Servers[part].Lock).Owner, part, at, nil)
 }
 
-// Admits is Free for an acquire. One that steals is refused by no server that is up.
-func (w *Walk) Admits(s *engine.Step, part int32, at engine.Tick) bool {
-	return w.Free(s.Client, part, s.TTL, at) || s.Steal && w.world.Servers[part].Crash == engine.None
+// stale implements walkhook.Extension.Stale. With permits, as many tokens are current as there are permits.
+func (w *Walk) stale(resource int32, token int64) bool {
+	permits := w.p.SettingsOf(w.p.GuardOf(resource)).Permits
+	if permits <= 1 {
+		w.Accepted[resource] = max(w.Accepted[resource], token)
+		return token < w.Accepted[resource]
+	}
+	newest := insert(w.newest[resource], token)
+	stale := len(newest) > permits && newest[0] == token
+	w.newest[resource] = slices.Delete(newest, 0, max(len(newest)-permits, 0))
+	return stale
 }
-
-// Renews tells whether the watchdog of a client that waits at the horizon was never stopped. It is for programs with one lock.
-func (w *Walk) Renews(client int32) bool { return w.world.Standing(client, 0).Watchdog != 0 }
 
 // SetBeliefsAside says that the caller no longer asks who believes what. It changes nothing where the clients' own work depends
 // on it.

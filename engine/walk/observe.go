@@ -45,7 +45,7 @@ func (w *Walk) clampExpiry(over engine.Tick, sv int32) engine.Tick {
 	if w.uses.clocks {
 		return over
 	}
-	return max(over, w.world.Now.Tick-w.p.SettingsOf(w.world.Servers[sv].Lock).LockDelay)
+	return max(over, min(w.world.Now.Tick, w.world.Horizon)-w.p.SettingsOf(w.world.Servers[sv].Lock).LockDelay)
 }
 
 // noteEditions updates unseenExpiry for the editions that the last piece of work made.
@@ -57,42 +57,39 @@ func (w *Walk) noteEditions(from int) {
 	}
 }
 
-// saveSights writes the current editions and who has seen them. Only the deadlock law reads unseenExpiry, and it needs a horizon.
-func (w *Walk) saveSights(out *writer, horizon bool) {
-	for sv := range int32(len(w.world.Servers)) {
-		if !w.observed(sv) {
+// sights encodes the current editions and who has seen them. Only the deadlock law reads unseenExpiry, and it needs a horizon.
+func (c *codec) sights() {
+	if c.load {
+		for range c.unseenExpiry {
+			c.world.Seen = append(c.world.Seen, engine.None)
+		}
+	}
+	for sv := range int32(len(c.world.Servers)) {
+		if !c.observed(sv) {
 			continue
 		}
-		out.num(int64(w.rec.Editions[w.world.Servers[sv].Edition].TTL))
-		for n := range int32(len(w.world.Clients)) {
-			c := w.alike.inClient(n)
-			asks := (w.live.active[c] || w.waits[c]) && (w.uses.restarts || !w.world.Clients[c].Crashed)
-			over, seen := w.lastSight(c, sv)
-			out.optionalTick(over, asks && seen)
-			if horizon {
-				out.optionalTick(w.clampExpiry(w.unseenExpiry[w.pair(c, sv)], sv), asks)
+		if c.load {
+			c.world.Servers[sv].Edition = c.addEdition(sv, 0)
+		}
+		c.duration(&c.rec.Editions[c.world.Servers[sv].Edition].TTL)
+		for n := range int32(len(c.world.Clients)) {
+			if client := c.alike.inClient(n); c.is(c.live.clients[client].asks) {
+				c.sightOf(client, sv)
 			}
 		}
 	}
 }
 
-func (w *Walk) loadSights(r *reader, horizon bool) {
-	for range w.unseenExpiry {
-		w.world.Seen = append(w.world.Seen, engine.None)
+func (c *codec) sightOf(client, sv int32) {
+	pair := c.pair(client, sv)
+	if over, seen := c.lastSight(client, sv); c.is(seen) {
+		if c.tick(&over); c.load {
+			c.world.Seen[pair], c.world.Clients[client].Saw = c.addSight(client, sv, over), true
+		}
 	}
-	for sv := range int32(len(w.world.Servers)) {
-		if !w.observed(sv) {
-			continue
-		}
-		w.world.Servers[sv].Edition = w.addEdition(sv, engine.Tick(r.num()))
-		for c := range int32(len(w.world.Clients)) {
-			if r.flag() {
-				w.world.Seen[w.pair(c, sv)], w.world.Clients[c].Saw = w.addSight(c, sv, r.tick()), true
-			}
-			if horizon && r.flag() {
-				w.unseenExpiry[w.pair(c, sv)] = r.tick()
-			}
-		}
+	if c.horizon {
+		c.unseenExpiry[pair] = c.clampExpiry(c.unseenExpiry[pair], sv)
+		c.tick(&c.unseenExpiry[pair])
 	}
 }
 
@@ -106,32 +103,31 @@ func (w *Walk) addSight(client, sv int32, over engine.Tick) int32 {
 	return int32(len(w.rec.Sights) - 1)
 }
 
-// saveCarried writes the sight that a request carries, or the edition that an answer shows. An answer with an old edition still
-// matters, because it replaces a newer sight.
-func (w *Walk) saveCarried(out *writer, it *engine.Item) {
-	switch {
-	case it.Kind == engine.ItemLand && w.world.Ops[it.Of].Verb == engine.Acquire:
-		out.optionalTick(w.sight(it.Arg - 1))
-	case it.Kind == engine.ItemReply && it.Arg >= 0:
-		edition := w.world.Answers[it.Arg].Shows - 1
-		if out.flag(edition != engine.None); edition != engine.None {
-			out.num(int64(w.rec.Editions[edition].Server))
-			out.flag(w.current(edition))
+// carried encodes the sight that a request carries.
+func (c *codec) carried(it *engine.Item) {
+	if over, seen := c.sight(it.Arg - 1); c.is(seen) {
+		o := &c.world.Ops[it.Of]
+		over = max(over, o.SentClock-c.p.SettingsOf(o.Lock).LockDelay)
+		if c.tick(&over); c.load {
+			it.Arg = 1 + c.addSight(o.Client, it.Server, over)
 		}
 	}
 }
 
-func (w *Walk) loadCarried(r *reader, it *engine.Item) {
-	switch {
-	case it.Kind == engine.ItemLand && w.world.Ops[it.Of].Verb == engine.Acquire && r.flag():
-		it.Arg = 1 + w.addSight(w.world.Ops[it.Of].Client, it.Server, r.tick())
-	case it.Kind == engine.ItemReply && it.Arg >= 0 && r.flag():
-		sv := int32(r.num())
-		edition := w.world.Servers[sv].Edition
-		if !r.flag() {
-			edition = w.addEdition(sv, 0)
-		}
-		w.world.Answers[it.Arg].Shows = 1 + edition
+// shown encodes the edition that an answer shows. An old one still matters, because it replaces a newer sight.
+func (c *codec) shown(a *engine.Answer) {
+	if !c.is(a.Shows > 0) {
+		return
+	}
+	var sv int32
+	if !c.load {
+		sv = c.rec.Editions[a.Shows-1].Server
+	}
+	c.int32(&sv)
+	if c.is(c.current(a.Shows - 1)) {
+		a.Shows = 1 + c.world.Servers[sv].Edition
+	} else if c.load {
+		a.Shows = 1 + c.addEdition(sv, 0)
 	}
 }
 

@@ -1,130 +1,108 @@
 package walk
 
 import (
+	"cmp"
 	"slices"
 
 	"dlock/engine"
 )
 
-// An attempt whose client does not hear of its quorum is an orphan, unless the votes are given back. A release can do that as
-// long as the leases live, when nothing of the attempt is under way any more. So a walk, and its snapshots, know the
-// attempts that a release may still keep from being orphans.
-
-// mayBeOrphan tells whether an acquire that is under way did not hear of a quorum so far.
-func (w *Walk) mayBeOrphan(o *engine.Op) bool { return int(o.Yes) < w.p.SettingsOf(o.Lock).Quorum }
-
-// close judges an acquire of which nothing is under way any more.
-func (w *Walk) close(o *engine.Op) {
-	p := w.pastOf(o)
-	p.closed = true
-	if more := o.Cast - p.back - int32(w.p.SettingsOf(o.Lock).Quorum); w.mayBeOrphan(o) && more >= 0 {
-		p.need, w.need = more+1, true
-	}
+// suspect is a closed attempt that is an orphan if enough of its votes are never given back. A release can still give a vote back as
+// long as its lease lives. Nobody asks whose attempt it is.
+type suspect struct {
+	need    int32   // so many more votes that count make it an orphan
+	granted bool    // its client heard of it, so a vote counts only if its session outlives that client
+	votes   []int32 // in the record: those that may still change, by place
 }
 
-// expectReleases looks at the attempts that only a release keeps from being orphans: whether their leases still allow it.
-func (w *Walk) expectReleases() {
-	if !w.need {
+// suspect starts to watch an acquire that has just been closed, if it may be an orphan.
+func (w *Walk) suspect(o *engine.Op) {
+	quorum := int32(w.p.SettingsOf(o.Lock).Quorum)
+	s := suspect{need: quorum, granted: o.Yes >= quorum}
+	if o.Cast < quorum || s.granted && (o.Session == 0 || !w.uses.outlived) {
 		return
 	}
-	w.need = false
-	for i := range w.pasts {
-		if p := &w.pasts[i]; p.need > 0 && (!w.uses.releases || w.releasable(int32(i)) < p.need) {
-			p.need, w.orphan = 0, true
+	for i := o.Last; i != engine.None; i = w.rec.Votes[i].Before {
+		if w.rec.Votes[i].Lease != engine.None {
+			s.votes = append(s.votes, i)
 		}
-		w.need = w.need || w.pasts[i].need > 0
 	}
+	slices.SortFunc(s.votes, w.byPlace)
+	w.suspects = append(w.suspects, s)
 }
 
-// releasable counts the votes of an attempt whose leases a release can still end.
-func (w *Walk) releasable(attempt int32) int32 {
-	n := int32(0)
-	for sv := range int32(len(w.world.Servers)) {
-		if w.wonHere(sv, attempt) != engine.None {
-			n++
-		}
-	}
-	return n
+func (w *Walk) placeOf(v *engine.Vote) int32 {
+	return w.nthPlace(v.Server, w.rec.Leases[v.Lease].Place)
 }
 
-// wonHere gives the vote of an attempt for a server's lease that a release can still end, or None.
-func (w *Walk) wonHere(sv, attempt int32) int32 {
-	w.world.Settle(sv)
-	if s := &w.world.Servers[sv]; w.p.SettingsOf(s.Lock).Judge == engine.JudgeServer && !s.Live {
-		return engine.None
-	}
-	for _, v := range w.world.Won[sv] {
-		if vote := &w.rec.Votes[v]; vote.Attempt == attempt && (!vote.Returned || vote.Late) {
-			return v
+func (w *Walk) byPlace(x, y int32) int {
+	return cmp.Compare(w.placeOf(&w.rec.Votes[x]), w.placeOf(&w.rec.Votes[y]))
+}
+
+// releasable reports whether a release can still end the lease that a vote won.
+func (w *Walk) releasable(vote, part int32) bool {
+	w.world.Settle(part)
+	return w.contested(&w.world.Servers[part]) && slices.Contains(w.world.Won[part], vote)
+}
+
+func (w *Walk) counts(s *suspect, vote int32) bool {
+	return !s.granted || w.rec.Leases[w.rec.Votes[vote].Lease].Outlived != engine.Never()
+}
+
+// reviewSuspects drops the votes that can no longer change, and the suspects that this decides.
+func (w *Walk) reviewSuspects() {
+	open := w.suspects[:0]
+	for _, s := range w.suspects {
+		s.votes = slices.DeleteFunc(s.votes, func(i int32) bool {
+			switch v := &w.rec.Votes[i]; {
+			case v.Freed, v.Returned && !v.Late:
+			case (w.uses.releases || s.granted) && w.releasable(i, w.placeOf(v)):
+				return false
+			case w.counts(&s, i):
+				s.need--
+			}
+			return true
+		})
+		if s.need <= 0 {
+			w.orphan = true
+		} else if int(s.need) <= len(s.votes) {
+			open = append(open, s)
 		}
 	}
-	return engine.None
+	w.suspects = open
 }
 
 // Unreleased tells, at the end of a schedule, whether there is an attempt that a release could have kept from being an orphan.
 func (w *Walk) Unreleased() bool {
-	return slices.ContainsFunc(w.pasts, func(p past) bool { return p.need > 0 })
-}
-
-// saveOrphans writes the attempts that only a release keeps from being orphans. Nobody asks whose they are.
-func (w *Walk) saveOrphans(out *writer) {
-	var list [][]int32
-	for i := range w.pasts {
-		p := &w.pasts[i]
-		if p.need == 0 {
-			continue
-		}
-		entry := []int32{p.need}
-		for sv := range int32(len(w.world.Servers)) {
-			if w.wonHere(sv, int32(i)) != engine.None {
-				entry = append(entry, sv)
+	return slices.ContainsFunc(w.suspects, func(s suspect) bool {
+		for _, vote := range s.votes {
+			if w.counts(&s, vote) {
+				s.need--
 			}
 		}
-		list = append(list, entry)
-	}
-	slices.SortFunc(list, slices.Compare)
-	out.num(int64(len(list))<<1 | flag(w.orphan, 1))
-	for _, entry := range list {
-		out.num(int64(entry[0]))
-		out.num(int64(len(entry) - 1))
-		for _, sv := range entry[1:] {
-			out.num(int64(sv))
-		}
-	}
+		return s.need <= 0
+	})
 }
 
-func (w *Walk) loadOrphans(r *reader) {
-	n := r.num()
-	w.orphan = n&1 != 0
-	for n >>= 1; n > 0; n-- {
-		w.rec.Attempts = append(w.rec.Attempts, engine.Attempt{Client: engine.None, Step: engine.None, Trial: engine.None,
-			Sent: w.world.Now, Decided: w.world.Now, Cast: engine.Never()})
-		attempt := int32(len(w.rec.Attempts) - 1)
-		w.addPasts()
-		w.pasts[attempt], w.need = past{closed: true, need: int32(r.num())}, true
-		for k := r.num(); k > 0; k-- {
-			w.loadWon(int32(r.num()), attempt)
+func (c *codec) orphans() {
+	if !c.is(c.orphan || len(c.suspects) > 0) {
+		return
+	}
+	compare := func(a, b suspect) int {
+		return cmp.Or(cmp.Compare(a.need, b.need), cmp.Compare(flag(a.granted, 1), flag(b.granted, 1)), slices.CompareFunc(a.votes, b.votes, c.byPlace))
+	}
+	slices.SortFunc(c.suspects, compare)
+	c.suspects = slices.CompactFunc(c.suspects, func(a, b suspect) bool { return compare(a, b) == 0 })
+	c.flag(&c.orphan)
+	for i := range list(c, &c.suspects) {
+		s := &c.suspects[i]
+		c.int32(&s.need)
+		c.flag(&s.granted)
+		for k := range list(c, &s.votes) {
+			if c.load {
+				s.votes[k] = push(&c.rec.Votes, engine.Vote{Attempt: engine.None, Kind: engine.VoteYes, Holder: engine.None, Before: engine.None})
+			}
+			c.voteLease(s.votes[k])
 		}
 	}
-}
-
-// saveAgain writes at which servers an acquire that may be an orphan has a vote that only a release can still give back.
-func (w *Walk) saveAgain(out *writer, o *engine.Op) {
-	var list []int32
-	for sv := range int32(len(w.world.Servers)) {
-		if v := w.wonHere(sv, o.Attempt); v != engine.None && !w.openVote(o, &w.rec.Votes[v]) && w.mayBeOrphan(o) {
-			list = append(list, sv)
-		}
-	}
-	out.num(int64(len(list)))
-	for _, sv := range list {
-		out.num(int64(sv))
-	}
-}
-
-// loadWon makes a vote of an attempt for the lease that a server has.
-func (w *Walk) loadWon(sv, attempt int32) {
-	w.rec.Votes = append(w.rec.Votes, engine.Vote{Attempt: attempt, Server: sv, Kind: engine.VoteAgain, Holder: engine.None,
-		Lease: w.world.Servers[sv].Lease, Applied: w.world.Now, Heard: engine.Forever})
-	w.world.Won[sv] = append(w.world.Won[sv], int32(len(w.rec.Votes)-1))
 }

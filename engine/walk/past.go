@@ -19,8 +19,8 @@ type past struct {
 	after    []known     // those whose quorum came after, except where one that came no later has no higher token
 	judged   bool        // it was granted, and its token is final and was compared
 	closed   bool        // nothing of it is under way any more
-	back     int32       // votes that were given back
-	need     int32       // so many votes that a release can still give back keep it from being an orphan; 0 for nothing to wait for
+	landed   int32       // servers that have voted, for or against
+	overtook bool        // its quorum came while somebody who had come earlier still waited
 }
 
 // known is a grant that is known: its token and the tick of its quorum.
@@ -71,20 +71,16 @@ func (w *Walk) QuorumCast(attempt int32) {
 	p.castSeq, p.quorumAt, p.before = w.casts, w.world.Now.Tick, w.Granted[w.rec.Attempts[attempt].Lock]
 }
 
-// VoteBack notes that a vote was given back, or freed by a release.
-func (w *Walk) VoteBack(attempt int32) {
-	w.addPasts()
-	if p := &w.pasts[attempt]; p.need > 0 {
-		p.need--
-	} else {
-		p.back++
-	}
-}
+// VoteBack implements engine.Walker. A walk reads what became of a vote from the record.
+func (w *Walk) VoteBack(int32) {}
 
 // Settled judges what the last piece of work settled: the earliest tick of the quorum of a grant whose token is no higher than
 // that of one whose quorum came before, Forever for none, and whether an attempt is an orphan. It keeps Granted.
 func (w *Walk) Settled() (regress engine.Tick, orphan bool) {
 	w.addPasts()
+	if w.uses.fairness {
+		w.noteWants()
+	}
 	regress = engine.Forever
 	for i := w.settledOps; i < len(w.world.Ops); i++ {
 		o := &w.world.Ops[i]
@@ -92,6 +88,9 @@ func (w *Walk) Settled() (regress engine.Tick, orphan bool) {
 			if i == w.settledOps {
 				w.settledOps++
 			}
+			continue
+		}
+		if o.Wait && !o.Decided && w.awaited(o) {
 			continue
 		}
 		now, later := w.underWay(o)
@@ -102,9 +101,25 @@ func (w *Walk) Settled() (regress engine.Tick, orphan bool) {
 			w.close(o)
 		}
 	}
-	w.expectReleases()
+	w.reviewSuspects()
 	orphan, w.orphan = w.orphan, false
 	return regress, orphan
+}
+
+// awaited reports whether an operation's client is still in the life in which it sent it.
+func (w *Walk) awaited(o *engine.Op) bool {
+	c := &w.world.Clients[o.Client]
+	return !c.Crashed && c.Life == o.Life
+}
+
+// close judges an acquire of which nothing is under way any more.
+func (w *Walk) close(o *engine.Op) {
+	p := w.pastOf(o)
+	p.closed = true
+	if p.overtook && o.Outcome == engine.Granted && !o.Again && !w.rec.Attempts[o.Attempt].Upgrade {
+		w.fairness.broken = true
+	}
+	w.suspect(o)
 }
 
 // underWay tells whether something of an operation is due in this tick, or later.
@@ -154,43 +169,35 @@ func (w *Walk) compare(g *engine.Op) (regress engine.Tick) {
 	return regress
 }
 
-// savePast writes an acquire's past.
-func (w *Walk) savePast(out *writer, o *engine.Op) {
-	inOrder, mine := w.inOrder(o), w.pastOf(o)
-	out.flags(inOrder, mine.judged, mine.closed)
-	if inOrder {
-		rank := int64(1)
-		for _, i := range w.live.ops {
-			if p := &w.world.Ops[i]; p.Verb == engine.Acquire && p.Lock == o.Lock && w.inOrder(p) && w.pastOf(p).castSeq < mine.castSeq {
-				rank++
-			}
-		}
-		out.num(rank)
-		out.tick(mine.quorumAt)
-		out.num(w.live.rank.token(o.Lock, mine.before))
-		out.num(int64(len(mine.after)))
-		for _, k := range mine.after {
-			out.num(w.live.rank.token(o.Lock, k.token))
-			out.tick(k.at)
-		}
+// past encodes the past of an acquire that is not closed.
+func (c *codec) past(o *engine.Op) {
+	p := c.pastOf(o)
+	if c.uses.fairness {
+		c.flag(&p.overtook)
+		c.int32(&p.landed)
 	}
-	if w.mayBeOrphan(o) {
-		out.num(int64(mine.back))
-	} else {
-		out.byte(0)
+	if c.flag(&p.judged); !c.inOrder(o) {
+		return
+	}
+	if rank := c.num(c.castRank(o)); c.load {
+		p.castSeq, c.casts = rank, max(c.casts, rank)
+	}
+	c.tick(&p.quorumAt)
+	c.token(o.Lock, &p.before)
+	for i := range list(c, &p.after) {
+		c.token(o.Lock, &p.after[i].token)
+		c.tick(&p.after[i].at)
 	}
 }
 
-func (w *Walk) loadPast(r *reader, o *engine.Op) {
-	w.addPasts()
-	f, p := r.byte(), w.pastOf(o)
-	p.judged, p.closed = f&2 != 0, f&4 != 0
-	if f&1 != 0 {
-		p.castSeq, p.quorumAt, p.before = r.num(), r.tick(), r.num()
-		for n := r.num(); n > 0; n-- {
-			p.after = append(p.after, known{r.num(), r.tick()})
+// castRank returns the position of an acquire's quorum among those that are still to be compared.
+func (c *codec) castRank(o *engine.Op) int64 {
+	rank := int64(1)
+	for _, i := range c.live.ops {
+		if p := &c.world.Ops[i]; p.Verb == engine.Acquire && p.Lock == o.Lock && c.inOrder(p) && !c.pastOf(p).closed &&
+			c.pastOf(p).castSeq < c.pastOf(o).castSeq {
+			rank++
 		}
-		w.casts = max(w.casts, p.castSeq)
 	}
-	p.back = int32(r.num())
+	return rank
 }

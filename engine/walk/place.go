@@ -1,6 +1,7 @@
 package walk
 
 import (
+	"cmp"
 	"math/bits"
 	"slices"
 
@@ -8,7 +9,7 @@ import (
 )
 
 // placeAlike gives the clients of each group places in an order that does not depend on which of them is which.
-func (w *Walk) placeAlike(mask uint64) {
+func (w *Walk) placeAlike() {
 	a := &w.alike
 	a.moved = false
 	if len(a.groups) == 0 {
@@ -17,13 +18,13 @@ func (w *Walk) placeAlike(mask uint64) {
 	for c := range a.to {
 		a.to[c], a.from[c] = int32(c), int32(c)
 	}
-	w.tellApart(mask)
+	w.tellApart()
 	for _, group := range a.groups {
 		// Those who have the places are sorted where they are; the places themselves are the group's numbers, ascending.
 		for i := 1; i < len(group); i++ {
 			for k := i; k > 0; k-- {
 				x, y := &a.from[group[k-1]], &a.from[group[k]]
-				if a.sig[*x] <= a.sig[*y] {
+				if a.sig[*x] < a.sig[*y] || a.sig[*x] == a.sig[*y] && w.compareRanked(*x, *y) <= 0 {
 					break
 				}
 				*x, *y = *y, *x
@@ -38,74 +39,80 @@ func (w *Walk) placeAlike(mask uint64) {
 
 // tellApart computes the signatures of grouped clients. Equal ones are no fault: those two keep their order, and states that
 // might have been one may stay two.
-func (w *Walk) tellApart(mask uint64) {
+// A signature may use only what the snapshot holds.
+func (w *Walk) tellApart() {
 	a, l := &w.alike, &w.live
 	for _, group := range a.groups {
 		for _, i := range group {
-			c := &w.world.Clients[i]
-			active := l.active[i] && !c.Crashed
-			st := w.world.Standing(i, 0)
-			h := mix(0, flag(active, 1)|flag(c.Crashed, 2)|flag(st.Belief != engine.None && !w.beliefsAside, 4)|flag(w.waits[i] && !c.Crashed, 8))
-			if active { // only what the snapshot tells of it, too
-				for r := range w.resources {
-					h = mix(h, l.rank.version(r, w.world.CopyOf(i, r).Version))
-				}
-				h = w.mixStanding(h, st, 0)
-				for lock := int32(1); lock < w.locks; lock++ {
-					st := w.world.Standing(i, lock)
-					h = w.mixStanding(mix(h, flag(st.Belief != engine.None && !w.beliefsAside, 1)), st, lock)
-				}
-				h = mix(h, max(w.distance(c.PausedUntil), 0))
-				if w.uses.observed {
-					h = w.mixSights(h, i)
-				}
-			}
-			for _, n := range a.holes[i] {
-				if !w.holes[n].decided || mask&(1<<n) != 0 {
-					h = mix(h, int64(w.holes[n].first)<<1|flag(w.holes[n].decided, 1))
-				}
-			}
-			for sv := range w.world.Servers {
-				if s := &w.world.Servers[sv]; w.matters(s) && s.Owner == i {
-					h = mix(h, int64(sv))
-				}
-				for p := w.world.Held[int(i)*len(w.world.Servers)+sv]; p != engine.None; p = w.world.Chain[p] {
-					if end := w.rec.Promises[p].End; w.world.Now.Before(end) {
-						h = mix(h, w.distance(end.Tick))
-					}
-				}
-			}
-			a.sig[i] = h
+			a.sig[i] = w.signature(i)
+		}
+	}
+	for _, queue := range w.world.Waiters {
+		for at, id := range queue {
+			c := w.world.Ops[id].Client
+			a.sig[c] = mix(a.sig[c], int64(at))
 		}
 	}
 	for _, q := range l.order {
-		it := &w.world.Queue[q]
-		step, more := it.Of, int64(it.Server)
-		switch it.Kind {
-		case engine.ItemPoll:
+		it := &w.world.Queue[q.index]
+		step, more := w.stepOf(it), int64(it.Server)
+		c := w.p.Steps[step].Client
+		if c == engine.None || !a.grouped[c] {
+			continue
+		}
+		if ofOp(it) {
+			o := &w.world.Ops[it.Of]
+			more = more<<16 | int64(o.Yes)<<12 | int64(o.No)<<8 | int64(o.Cast)
+		} else if ofTrial(it) && w.open(it.Of) {
 			t := &w.world.Trials[it.Of]
-			step, more = t.Step, (w.distance(t.Until)<<4|int64(t.Had))*31+int64(t.Kept)
-			if w.p.Steps[step].Tries > 0 {
+			if more = w.distance(t.Until); w.p.Steps[step].Tries > 0 {
 				more = more*31 + int64(w.rec.Trials[t.Record].Polls)
 			}
-		case engine.ItemLand, engine.ItemReply, engine.ItemSilent, engine.ItemGiveUp:
-			o := &w.world.Ops[it.Of]
-			step = o.Step
-			more = more<<16 | int64(o.Yes)<<12 | int64(o.No)<<8 | int64(o.Cast)<<4 | int64(o.Outcome)
-			more = more*31 + w.distance(o.Sent.Tick)
 		}
-		if c := w.p.Steps[step].Client; c != engine.None && a.grouped[c] {
-			h := mix(a.sig[c], int64(it.Kind)<<32|int64(a.place[step]))
-			a.sig[c] = mix(mix(h, w.distance(it.Tick)), more)
-		}
+		// A sum, because the items are not sorted yet.
+		a.sig[c] += mix(mix(mix(1, int64(it.Kind)<<32|int64(a.place[step])), w.distance(it.Tick)), more)
 	}
 }
 
-// mixStanding takes what a snapshot tells of a standing into a signature.
-func (w *Walk) mixStanding(h uint64, st *engine.Standing, lock int32) uint64 {
-	wishes := w.uses.told && st.Belief == engine.None && st.Wants != 0
-	h = mix(h, flag(st.Checked, 1)|flag(st.Watchdog != 0, 2)|flag(st.LossTold, 4)|flag(wishes, 8))
-	return mix(h, w.live.rank.token(lock, st.Token))
+// signature summarises a client without its queued work.
+func (w *Walk) signature(i int32) uint64 {
+	c, need := &w.world.Clients[i], &w.live.clients[i]
+	h := mix(0, flag(need.present, 1)|flag(c.Crashed, 2))
+	for lock := range w.locks {
+		st := w.world.Standing(i, lock)
+		h = mix(h, flag(st.Belief != engine.None && !w.beliefsAside, 1)|flag(need.present && st.Watchdog != 0, 2))
+	}
+	if need.present {
+		h = mix(h, max(w.distance(c.PausedUntil), 0))
+	}
+	if w.uses.observed && need.asks {
+		h = w.mixSights(h, i)
+	}
+	for _, n := range w.alike.holes[i] {
+		if !w.holes[n].decided || w.live.holes&(1<<n) != 0 {
+			h = mix(h, int64(w.holes[n].first)<<1|flag(w.holes[n].decided, 1))
+		}
+	}
+	for sv := range w.world.Servers {
+		if s := &w.world.Servers[sv]; s.Live && s.Owner == i {
+			h = mix(h, int64(sv))
+		}
+		if p := w.world.LastPromise(i, int32(sv)); p != engine.None {
+			h = mix(h, w.distance(w.rec.Promises[p].End.Tick))
+		}
+	}
+	return h
+}
+
+// compareRanked orders two clients of equal signature by what a snapshot keeps only the order of.
+func (w *Walk) compareRanked(x, y int32) (order int) {
+	if w.live.clients[x].token && w.live.clients[y].token {
+		order = cmp.Compare(w.world.Standing(x, 0).Token, w.world.Standing(y, 0).Token)
+	}
+	if w.live.clients[x].copies && w.live.clients[y].copies {
+		order = cmp.Or(order, cmp.Compare(w.world.CopyOf(x, 0).Version, w.world.CopyOf(y, 0).Version))
+	}
+	return order
 }
 
 // distance is how far a tick is from the present; Forever has a distance of its own.
@@ -145,6 +152,14 @@ func (a *alike) inClient(n int32) int32 {
 	return a.from[n]
 }
 
+// moveSession returns the session of the client that a session's client is moved to or from.
+func (a *alike) moveSession(p *engine.Program, session int32, by []int32) int32 {
+	if !a.moved || session <= 0 || int(p.Sessions[session-1]) >= len(by) {
+		return session
+	}
+	return p.SessionOf(by[p.Sessions[session-1]])
+}
+
 // clients gives the places of clients that are bits of a word.
 func (a *alike) clients(set uint64) uint64 {
 	if !a.moved {
@@ -173,18 +188,13 @@ func (a *alike) line(p *engine.Program, c, line int32) int32 {
 	return p.Steps[a.step(p, a.lines[line])].Line
 }
 
-// hole gives the hole that stands in the place of one.
-func (a *alike) hole(h int32) int32 { return a.moveHole(h, a.to) }
-
 // inHole gives the hole in whose place one stands.
-func (a *alike) inHole(h int32) int32 { return a.moveHole(h, a.from) }
-
-func (a *alike) moveHole(h int32, by []int32) int32 {
+func (a *alike) inHole(h int32) int32 {
 	if !a.moved || h < 0 || a.holeOf[h] < 0 {
 		return h
 	}
 	c := a.holeOf[h]
-	return a.holes[by[c]][slices.Index(a.holes[c], h)]
+	return a.holes[a.from[c]][slices.Index(a.holes[c], h)]
 }
 
 // text gives what those who had the places of others write for a text.

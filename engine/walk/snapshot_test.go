@@ -67,3 +67,46 @@ func TestRestoredWalkComesToTheSameEnd(t *testing.T) {
 		}
 	}
 }
+
+// mergeable returns a random program with the combination of features that the seed selects.
+func mergeable(seed uint64) *engine.Program {
+	features := randprog.All
+	for i, f := range []randprog.Features{randprog.Sessions, randprog.Queues, randprog.Shares, randprog.Policies, randprog.Walked, randprog.Locks,
+		randprog.Effects} {
+		features |= f * randprog.Features(seed>>i&1)
+	}
+	p := randprog.New(seed, features)
+	for i := range p.Steps {
+		p.Steps[i].Quorum = 0
+	}
+	return p
+}
+
+// advance returns the next fork of a walk, with all that is settled by then.
+func advance(w *walk.Walk) walk.Fork {
+	w.Settled()
+	f := w.Look()
+	w.Settled()
+	return f
+}
+
+// What a snapshot leaves out has no effect on any later state.
+func TestRestoredWalkPassesThroughTheSameStates(t *testing.T) {
+	straight, restored := walk.New(), walk.New()
+	for seed := range uint64(effort.Of(16_000)) {
+		p := mergeable(seed)
+		straight.Begin(p, &engine.Record{})
+		restored.Begin(p, &engine.Record{})
+		for f, g := advance(straight), advance(restored); f.Kind != walk.ForkDone || g != f; f, g = advance(straight), advance(restored) {
+			want, got := straight.Snapshot(nil, f.Tick, true), restored.Snapshot(nil, g.Tick, true)
+			if f != g || !bytes.Equal(got, want) {
+				t.Errorf("seed %d, tick %d: the states differ\n%x\n%x", seed, f.Tick, got, want)
+				break
+			}
+			restored.Restore(got, g.Tick, true)
+			restored.Take(restored.Look(), 0)
+			straight.Adopt()
+			straight.Take(f, 0)
+		}
+	}
+}

@@ -58,28 +58,8 @@ func (w *Walk) Slots(dst []int32) []int32 { return append(dst, w.live.values...)
 // Adopt gives the values of a walk that a snapshot was just taken of the names that Restore would give them, so that
 // it can go on in place of a restored one.
 func (w *Walk) Adopt() {
-	name := func(v *int32) {
-		if *v != engine.None {
-			*v = w.slotValue(w.live.slot(*v))
-		}
-	}
-	for c := range w.world.Clients {
-		if w.live.active[c] && !w.world.Clients[c].Crashed {
-			for r := range w.world.Resources {
-				name(&w.world.CopyOf(int32(c), int32(r)).Value)
-			}
-		}
-	}
-	for r := range w.world.Resources {
-		name(&w.world.Resources[r].Value)
-	}
-	for _, i := range w.live.ops {
-		switch o := &w.world.Ops[i]; o.Verb {
-		case engine.Read:
-			name(&w.rec.Reads[o.Index].Value)
-		case engine.Append, engine.Write:
-			name(&w.rec.Writes[o.Index].Value)
-		}
+	for _, v := range w.codec.values {
+		*v = w.slotValue(w.live.slot(*v))
 	}
 }
 

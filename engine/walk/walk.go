@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"dlock/engine"
+	"dlock/internal/sim/walkhook"
 )
 
 // Walk is one schedule of a family on its way. It keeps its memory from family to family. Use it from one goroutine.
@@ -16,31 +17,37 @@ type Walk struct {
 	locks, resources int32
 	whole            bool // one whole member is walked: the record is complete, and nothing is merged
 
+	private   private
+	reduction walkhook.Reduction
+
 	// What the program says of all its states.
 	uses  uses
-	about []about  // by step
-	masks []uint64 // by step: the holes of its subtree, as bits
-	again []bool   // by resource*names+name of an effect: it may be carried out more than once
+	about []about // by step
+	reach []reach // by step
+	again []bool  // by resource*names+name of an effect: it may be carried out more than once
 	alike alike
 
 	// What is decided.
-	holes []hole
-	ready []int32 // the queue places of what Look found
-	touch []touch // what each of them touches
-	slack []int32 // see Slack
+	holes    []hole
+	ready    []int32 // the queue places of what Look found
+	touch    []touch // what each of them touches
+	slack    []int32 // see Slack
+	floating floating
 
 	// What is remembered of the past; snapshots carry it.
-	waits []bool // by client: the horizon ended its asking, so whether it could ever have a lock depends on its clock and owner ids
-	pasts []past // by attempt
-	need  bool   // some of them may wait for a release
-	casts int64  // quorums cast
+	pasts    []past // by attempt
+	casts    int64  // quorums cast
+	suspects []suspect
+	fairness fairness
+	liveness liveness
 	// Granted is the highest token granted, by lock, which Settled keeps; Accepted that of an accepted write, by resource, which is
 	// the caller's. Snapshots may renumber them.
 	Granted      []int64
 	Accepted     []int64
-	settledOps   int  // so many operations have nothing more to settle
-	orphan       bool // an attempt turned out to be an orphan, and Settled has not told it yet
-	beliefsAside bool // nobody asks who believes what, and snapshots leave it out
+	newest       [][]int64 // by resource with permits: the highest accepted tokens, one for each permit, ascending
+	settledOps   int       // so many operations have nothing more to settle
+	orphan       bool      // an attempt turned out to be an orphan, and Settled has not told it yet
+	beliefsAside bool      // nobody asks who believes what, and snapshots leave it out
 
 	// unseenExpiry is, by client and server, when the current edition would expire on the client's clock had it seen it at once.
 	unseenExpiry []engine.Tick
@@ -48,6 +55,7 @@ type Walk struct {
 	heirs heirs
 	slots []int32 // the values that stand for a snapshot's slots
 	live  liveSet
+	codec codec
 }
 
 // New makes a walk without a program.
@@ -60,9 +68,10 @@ func (w *Walk) Begin(p *engine.Program, rec *engine.Record) {
 	w.heirs.reset()
 	w.world.Replies = false
 	w.locks, w.resources = int32(p.LockCount()), int32(p.ResourceCount())
-	w.world.Begin(p, rec, w)
+	w.private, _ = walkhook.Private.(private)
+	w.world.Begin(p, rec, extension{w})
 	w.forget()
-	w.masks = subtreeHoles(p, w.masks)
+	w.reach = reachOf(p, w.reach)
 	w.uses = usesOf(p)
 	w.unseenExpiry = resize(w.unseenExpiry, len(w.world.Clients)*len(w.world.Servers))
 	w.about = aboutSteps(p, w.about)
@@ -87,9 +96,14 @@ func (w *Walk) BeginWhole(p *engine.Program, rec *engine.Record) {
 
 // forget makes the walk know nothing of what happened before.
 func (w *Walk) forget() {
-	w.holes, w.waits = resize(w.holes, len(w.p.Holes)), resize(w.waits, len(w.world.Clients))
+	w.holes, w.floating = resize(w.holes, len(w.p.Holes)), floating{}
 	clear(w.holes)
-	clear(w.waits)
+	w.suspects, w.fairness = w.suspects[:0], fairness{wants: w.fairness.wants[:0]}
+	w.liveness.reset(w.p)
+	w.newest = resize(w.newest, w.p.ResourceCount())
+	for i := range w.newest {
+		w.newest[i] = w.newest[i][:0]
+	}
 	w.pasts, w.casts, w.settledOps, w.orphan = w.pasts[:0], 0, 0, false
 	w.slack, w.beliefsAside = w.slack[:0], false
 	w.Granted, w.Accepted = resize(w.Granted, w.p.LockCount()), resize(w.Accepted, w.p.ResourceCount())

@@ -53,7 +53,7 @@ interrupt, --first, missing parts) and no claim has failed so far.`,
 	addRun(cmd, &f.run, "only the explore block called `NAME`")
 	flags.StringVar(&f.emit, "emit", "", "write the smallest member, as a schedule that runs, to `FILE`")
 	flags.StringVar(&f.export, "export", "", "print the family in the language of another tool and do not search; `promela` is for Spin")
-	flags.IntVar(&f.jobs, "jobs", 0, "how many slices are searched at once; 0 means one for each core")
+	flags.IntVar(&f.jobs, "jobs", 0, "how many workers search at once; 0 means one for each core")
 	flags.Int64Var(&f.limit, "limit", 0, "how many states a slice can keep, or with --brute how many members are run; 0 means the default")
 	flags.BoolVar(&f.brute, "brute", false, "run every member by itself instead of counting equal ones together")
 	flags.BoolVar(&f.first, "first", false, "stop at the first member that breaks a law: one of --law, or else a law of safety")
@@ -220,7 +220,7 @@ func (a *app) exploreFile(ctx context.Context, s *source, x *exploration) ([]str
 	for _, n := range chosen {
 		opts := x.opts
 		opts.Runs = selection.Only(n)
-		opts.Notice = a.notice
+		opts.Notice, opts.Brief = a.notice, !a.full && x.emit == "" && x.format != "json"
 		opts.Progressing = &study.Progress{}
 		if x.checkpoint != "" {
 			opts.Checkpoint = saver.Offer

@@ -32,10 +32,7 @@ func (a *app) shardDone(ctx context.Context, s *source, file *study.File, x *exp
 		}
 		if e.Halted {
 			goesOn := fmt.Sprintf("; `--resume %s` goes on", display.Path(x.out))
-			switch {
-			case e.Stopped == study.TooMany:
-				goesOn = ""
-			case e.Part.Begun == nil && ctx.Err() == nil:
+			if e.Part.Begun == nil && ctx.Err() == nil {
 				goesOn = fmt.Sprintf("; `--resume %s` goes on, with a larger --limit", display.Path(x.out))
 			}
 			a.fail(failf(inconclusive, "%s: %s%s", display.Block(s.name, e.Name), e.Stopped, goesOn))

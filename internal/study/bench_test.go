@@ -218,21 +218,3 @@ explore "many slices" {
 		})
 	}
 }
-
-// BenchmarkFamilies explores variants of one family on one server. Compare each with "base".
-func BenchmarkFamilies(b *testing.B) {
-	scaled := strings.NewReplacer("0..30", "0..30000 step 1000", "ttl 10", "ttl 10000", "every 1", "every 1000", "+1", "+1000", "+2", "+2000", "+3", "+3000")
-	for _, bc := range []struct{ name, text string }{
-		{"base", threeClients},
-		{"observed", "judge observed\n" + threeClients},
-		{"times 1000", scaled.Replace(threeClients)},
-	} {
-		b.Run(bc.name, func(b *testing.B) {
-			var states int64
-			for b.Loop() {
-				states = firstWitness(b, "servers 1\n"+bc.text, 0)
-			}
-			b.ReportMetric(float64(states), "states")
-		})
-	}
-}

@@ -32,7 +32,7 @@ const maxBorder = 2500
 // and where it was interrupted.
 func (w *witnesses) border(ctx context.Context) (*Border, error) {
 	holes := w.plan.Family().Holes()
-	if len(holes) == 0 || len(holes) > 2 {
+	if len(holes) == 0 || len(holes) > 2 || len(holes) == 2 && w.brief {
 		return nil, nil //nolint:nilnil // there is nothing to draw
 	}
 	cells := 1

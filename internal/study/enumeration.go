@@ -3,9 +3,8 @@ package study
 import (
 	"fmt"
 	"slices"
-	"strings"
 
-	"dlock/dsl"
+	"dlock/engine"
 	"dlock/internal/study/search"
 )
 
@@ -15,7 +14,7 @@ const previewSlices = 256
 // previewEnumeration says before the search starts if members will be enumerated, which can take far longer than merging states.
 func (e *explorer) previewEnumeration() {
 	for i := range e.claims {
-		if c := &e.claims[i]; !countable(c) || c.expect.Law == "unfair" {
+		if c := &e.claims[i]; !countable(c) {
 			e.announce("`"+c.expect.Source+"`", c.expect.Span.Start.Line)
 			return
 		}
@@ -31,7 +30,9 @@ func (e *explorer) previewEnumeration() {
 // explainEnumeration announces why the search refused a slice. One cause shows only during the search.
 func (e *explorer) explainEnumeration(s *slicer, slice int64) {
 	if !e.announceObstacle(s, slice) {
-		e.announce("a client that waits while its own watchdog runs", 0)
+		p := s.program(slice)
+		waits := slices.IndexFunc(p.Steps, func(s engine.Step) bool { return s.Retry > 0 || s.Wait })
+		e.announce("a wait that the horizon leaves undecided", int(p.Source(p.Steps[waits].Line).Line))
 	}
 }
 
@@ -45,36 +46,8 @@ func (e *explorer) announceObstacle(s *slicer, slice int64) bool {
 	if o.What == "" {
 		return false
 	}
-	line := int(o.Line)
-	if name, _, _ := strings.Cut(o.Setting, " "); name != "" {
-		line = e.settingLine(name)
-	}
-	e.announce(o.What, line)
+	e.announce(o.What, int(o.Line))
 	return true
-}
-
-// settingLine returns the line of a setting, or else of the profile that implies it; 0 if the command line sets it.
-func (e *explorer) settingLine(setting string) int {
-	script := e.st.unit.Script
-	settings := slices.Clone(script.Settings)
-	for _, b := range script.Blocks {
-		if b.Span.Start.Line == e.plan.Line {
-			settings = append(settings, b.Settings...)
-		}
-	}
-	for _, l := range script.Locks {
-		settings = append(settings, l.Settings...)
-	}
-	slices.Reverse(settings)
-	for _, name := range []string{setting, "profile"} {
-		if slices.ContainsFunc(e.st.overrides, func(o string) bool { return strings.HasPrefix(o, name+"=") }) {
-			return 0
-		}
-		if i := slices.IndexFunc(settings, func(s *dsl.Setting) bool { return s.Name == name }); i >= 0 {
-			return settings[i].Span.Start.Line
-		}
-	}
-	return 0
 }
 
 // announce gives the first reason for enumerating a block.

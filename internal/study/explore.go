@@ -106,7 +106,7 @@ func (st *Study) explore(ctx context.Context, p *compile.Plan, o Options) (*Expl
 	if o.PartOnly {
 		return st.sums(p, ex, true), nil
 	}
-	return st.answer(ctx, p, ex, o.Bare)
+	return st.answer(ctx, p, ex, o.Bare, o.Brief)
 }
 
 // sums puts into an Explore what adding up the slices gives; with partOnly, only those that a part can tell of.
@@ -151,14 +151,14 @@ func (st *Study) sums(p *compile.Plan, ex *explorer, partOnly bool) *Explore {
 }
 
 // answer puts what the slices gave into an Explore: sums, witnesses, claims, the border.
-func (st *Study) answer(ctx context.Context, p *compile.Plan, ex *explorer, bare bool) (*Explore, error) {
+func (st *Study) answer(ctx context.Context, p *compile.Plan, ex *explorer, bare, brief bool) (*Explore, error) {
 	t, held := ex.known()
 	e := st.sums(p, ex, false)
 	e.ShortHorizon = shortHorizon(p)
 	ex.progress.witnesses.Store(true)
 	grace, cancel := withGrace(ctx)
 	defer cancel()
-	w := witnesses{st: st, plan: p, ex: ex, held: held, free: grace}
+	w := witnesses{st: st, plan: p, ex: ex, held: held, free: grace, brief: brief}
 	for l := range audit.NumLaws {
 		if b := t.smallest[l]; b.Found && !bare {
 			wit, err := w.find(b, l,

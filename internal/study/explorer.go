@@ -57,10 +57,10 @@ type found struct {
 	err     error
 }
 
-// work does slices until there are none left, or one stops the search. A panic stops it too.
-func (e *explorer) work(ctx context.Context) {
+// work does slices until there are none left, or one stops the search. A panic stops it too. Each slice may use some jobs.
+func (e *explorer) work(ctx context.Context, jobs int) {
 	s := newSlicer(e.plan, e.claims, e.walk, e.limit)
-	s.until, s.notice = e.until, e.notice
+	s.until, s.notice, s.jobs = e.until, e.notice, jobs
 	s.most, s.states, s.within, s.saved = e.most, &e.progress.states, &e.progress.within, e.begun
 	s.known = func(of func(*familyTally) best) best {
 		e.mu.Lock()
@@ -208,7 +208,7 @@ func (e *explorer) run(ctx context.Context, jobs int) {
 	e.early = map[int64]*found{}
 	var wg sync.WaitGroup
 	for range min(max(jobs, 1), len(e.mine)) {
-		wg.Go(func() { e.work(ctx) })
+		wg.Go(func() { e.work(ctx, jobs/len(e.mine)) })
 	}
 	wg.Wait()
 	if ctx.Err() == nil || !errors.Is(e.err, ctx.Err()) {
@@ -226,9 +226,6 @@ func (e *explorer) run(ctx context.Context, jobs int) {
 	}
 }
 
-// TooMany is why a search stopped whose numbers it cannot count.
-const TooMany = "2^256 members or more are too many to count"
-
 // stops says in a few words why a search stopped early; false if it is no matter of limits and interrupts, but a fault.
 func stops(err error) (string, bool) {
 	switch {
@@ -240,8 +237,6 @@ func stops(err error) (string, bool) {
 		return "a member that breaks a law was found", true
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return "interrupted", true
-	case errors.Is(err, search.ErrTooMany):
-		return TooMany, true
 	}
 	return "", false
 }

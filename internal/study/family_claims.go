@@ -102,9 +102,15 @@ func (w *witnesses) number(i int) *big.Int {
 	return big.NewInt(b.Claim(i).In)
 }
 
-// Grouped writes a count with commas between its thousands.
+// exactBits is the size of the largest count that is printed in full, and that a claim can name.
+const exactBits = 256
+
+// Grouped writes a count with commas between its thousands, or the leading digits of one that would fill lines.
 func Grouped(n *big.Int) string {
 	s := n.String()
+	if n.BitLen() > exactBits {
+		return fmt.Sprintf("about %s.%se%d", s[:1], s[1:3], len(s)-1)
+	}
 	for i := len(s) - 3; i > 0 && s[i-1] != '-'; i -= 3 {
 		s = s[:i] + "," + s[i:]
 	}

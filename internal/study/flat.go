@@ -15,7 +15,7 @@ import (
 
 // flatForm says what of the waiting a flat schedule tells.
 type flatForm struct {
-	polls   bool // polls that were refused have lines
+	polls   bool // polls that were refused have lines, and so have the renewals after the last step
 	endless bool // who still asks at the horizon keeps its retry; otherwise the laws of liveness are none of its business
 }
 
@@ -27,7 +27,11 @@ func flatText(r *Run, title, about string, form flatForm) string {
 	fmt.Fprintf(&f.b, "%sscenario %s\n\n", about, compile.Quote(title))
 	f.settings(r.Settings)
 	f.locks()
-	for i := range f.rec.Events {
+	end := len(f.rec.Events)
+	for !form.polls && end > 0 && f.rec.Events[end-1].Background && f.rec.Events[end-1].Outcome == engine.Renewed {
+		end--
+	}
+	for i := range end {
 		f.event(&f.rec.Events[i])
 	}
 	for _, i := range inOrder(f.after) {

@@ -8,13 +8,14 @@ type traits struct {
 	messages, recreate, ifValid   bool
 	retries, waits, watchdog      bool
 	reentrant, callerTTL, ordered bool
+	ties, fenceAtGrant            bool
 	asksTwice                     bool // some client can send a second acquire, other than by retrying
 	strayLeases                   bool // a client can have or renew leases without a grant
 	endless                       bool // a lease or an outage can last for ever
 }
 
 func traitsOf(p *engine.Program) *traits {
-	t := &traits{messages: len(p.Messages) > 0, strayLeases: len(p.Owners) > len(p.Clients)}
+	t := &traits{ties: p.Ties, messages: len(p.Messages) > 0, strayLeases: len(p.Owners) > len(p.Clients)}
 	asked := make([]bool, len(p.Clients))
 	for i := range p.Steps {
 		s := &p.Steps[i]
@@ -35,6 +36,7 @@ func traitsOf(p *engine.Program) *traits {
 		set := p.SettingsOf(lock)
 		t.reentrant = t.reentrant || set.Reentrant
 		t.callerTTL = t.callerTTL || set.Judge == engine.JudgeCallerTTL
+		t.fenceAtGrant = t.fenceAtGrant || set.FenceAt == engine.FenceAtGrant
 		t.ordered = t.ordered || set.Tokens == engine.TokensOrdered
 		t.strayLeases = t.strayLeases || set.Handback != engine.HandbackAll || !set.OwnerCheck || t.recreate
 		t.endless = t.endless || !set.Leases
@@ -64,6 +66,8 @@ func (t *traits) corrected(starves bool) string {
 		return "`if valid` after a renewal"
 	case (renews || t.verbs[engine.Check]) && (t.asksTwice || t.strayLeases):
 		return "what a client learns from a check or a renewal"
+	case t.ties && (t.fenceAtGrant || t.strayLeases || t.verbs[engine.Assume]):
+		return "a release and a grant in one tick"
 	case t.endless && t.asksAtHorizon(starves):
 		return "the law deadlock"
 	}

@@ -25,6 +25,7 @@ type slicer struct {
 	limit   int64       // of states
 	most    int64       // of members that are walked
 	until   search.Laws // a member that breaks one of these is enough
+	jobs    int         // goroutines for one slice
 	choice  []int64
 	held    []*big.Int // what walking a slice found, by claim: members in which it holds
 	search  *search.Search
@@ -64,6 +65,7 @@ func (s *slicer) count(ctx context.Context, i int64) (*familyTally, error) {
 	var t *familyTally
 	if err == nil {
 		s.search.Watch(s.states)
+		s.search.Jobs(s.jobs)
 		s.search.Until(s.until)
 		decided := int64(0) // of this slice, as the progress knows
 		s.search.Keep(func() {
@@ -260,6 +262,7 @@ func (s *slicer) walked(ctx context.Context, i int64, progress *Progress) (*fami
 	var rep audit.Report
 	one := big.NewInt(1)
 	held := make([]int64, len(s.claims))
+	precedes := s.ranking(i)
 	err := s.each(ctx, i, func(choice []int64, rec *engine.Record, lines []int32) error {
 		if members == s.most {
 			return search.ErrLimit
@@ -271,7 +274,7 @@ func (s *slicer) walked(ctx context.Context, i int64, progress *Progress) (*fami
 		k := t.class(lawsOf(&rep), rec.FinalText())
 		k.Members.Add(k.Members, one)
 		keep := func(b *best) {
-			if b.better(best{Cost: cost, Slice: i, Found: true}) {
+			if b.better(best{Cost: cost, Slice: i, Found: true}) || b.Cost == cost && precedes(&place{choice, lines}, b.At) {
 				b.At = &place{slices.Clone(choice), slices.Clone(lines)}
 			}
 		}
@@ -297,6 +300,32 @@ func (s *slicer) walked(ctx context.Context, i int64, progress *Progress) (*fami
 		s.held[c].SetInt64(n)
 	}
 	return t, members, err
+}
+
+// ranking returns the order of a slice's members of equal cost. Those with the same choices are enumerated in that order already.
+func (s *slicer) ranking(slice int64) func(a, b *place) bool {
+	var family *engine.Program
+	var r search.Ranking
+	return func(a, b *place) bool {
+		if slices.Equal(a.Choice, b.Choice) {
+			return false
+		}
+		if family == nil {
+			family = newSlicer(s.plan, nil, false, anyNumber).program(slice) // s.binder is busy with a member
+		}
+		return r.Precedes(family, s.memberOf(a), s.memberOf(b))
+	}
+}
+
+// memberOf is the inverse of placeOf.
+func (s *slicer) memberOf(at *place) search.Member {
+	m := search.Member{Lines: at.Lines}
+	for h, hole := range s.fam.Holes() {
+		if hole.Late {
+			m.Holes = append(m.Holes, int32(max(at.Choice[h], 0)))
+		}
+	}
+	return m
 }
 
 func lawsOf(rep *audit.Report) search.Laws {

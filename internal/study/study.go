@@ -46,6 +46,8 @@ type Options struct {
 	Brute bool
 	// Bare leaves out what only people look at: Explore.Smallest, Explore.Border and the members that speak against a claim.
 	Bare bool
+	// Brief leaves out what a short transcript does not show: Witness.Source, and a border with two axes. They can cost more than the search.
+	Brief bool
 	// Limit is how many states a slice may keep, or how many members may be walked; 0 is the default.
 	Limit int64
 	// Until has a search stop as soon as it has decided a member that breaks one of these laws.

@@ -36,7 +36,8 @@ type witnesses struct {
 	held []*big.Int      // by claim, where members were walked
 	free context.Context //nolint:containedctx // it lives as long as one answer is put together
 
-	cut bool // an interrupt left a witness or a claim unfinished
+	brief bool // see Options.Brief
+	cut   bool // an interrupt left a witness or a claim unfinished
 
 	slice   int64
 	counted *slicer        // of the slice that was counted again
@@ -169,7 +170,7 @@ func (w *witnesses) member(at *place, cost search.Cost, law audit.Law) (*Witness
 	r := &Run{Name: w.plan.Name, Line: w.plan.Line, Settings: b.Settings(), Lets: b.Lets(), Record: rec, Audit: audit.Judge(rec)}
 	r.familySetsHorizon = b.SetsHorizon()
 	wit := &Witness{Law: law, Choices: w.chosen(at.Choice), Away: cost.Away, Harm: cost.Harm, Run: r}
-	if law < audit.NumLaws {
+	if law < audit.NumLaws && !w.brief {
 		w.write(wit, at.Choice)
 	}
 	return wit, nil

@@ -95,11 +95,6 @@ func incomplete(p *page.Page, e *study.Explore) {
 	done := study.Grouped(big.NewInt(e.Done))
 	said := fmt.Sprintf(": %s after %s of %s. What follows covers the members of those slices only.", e.Stopped, done, of)
 	switch {
-	case e.Stopped == study.TooMany:
-		said = ": " + e.Stopped + "."
-		if e.Members.Sign() > 0 {
-			said += " What follows covers the finished slices only."
-		}
 	case e.Partial && e.Slices == 1:
 		said = fmt.Sprintf(": %s before every member was checked. What follows covers the checked members only.", e.Stopped)
 	case e.Partial:

@@ -149,8 +149,5 @@ func NotAll(e *study.Explore) string {
 	if e.Partial {
 		return fmt.Sprintf("%s after %s; the rest is not known", e.Stopped, Members(e.Members))
 	}
-	if e.Stopped == study.TooMany {
-		return e.Stopped
-	}
 	return fmt.Sprintf("%s after %d of %s; the rest is not known", e.Stopped, e.Done, words.Count(int(e.Slices), "slice"))
 }

@@ -60,6 +60,7 @@ func used(v reflect.Value) bool {
 type Steps struct {
 	Verbs  []engine.Verb
 	Guards engine.Guard
+	Taken  bool // allows WhenTaken
 	Fields *Fields[engine.Step]
 }
 
@@ -72,7 +73,7 @@ func (a *Steps) Unsupported(p *engine.Program, s *engine.Step) Name {
 		return Name("guard " + rest.Words()[0])
 	}
 	for _, b := range p.Blocks[s.Blocks.Lo:s.Blocks.Hi] {
-		if (b.On>>engine.Taken^b.On>>engine.Expired)&1 != 0 {
+		if !a.Taken && (b.On>>engine.Taken^b.On>>engine.Expired)&1 != 0 {
 			return WhenTaken
 		}
 	}

@@ -5,25 +5,28 @@ import (
 
 	"dlock/engine"
 	"dlock/engine/walk"
+	"dlock/internal/sim/walkhook"
 )
 
 // branch takes every way on from a state.
-func (s *Search) branch(into *futures, n int32, f walk.Fork) {
+func (s *Search) branch(into *futures, key []byte, f walk.Fork) {
 	if f.Kind == walk.ForkHole && f.N > 1 {
-		s.holes(into, n, f)
+		s.holes(into, key, f)
 	} else {
-		s.choices(into, n, f)
+		s.choices(into, key, f)
 	}
 }
 
 // choices takes each branch of a fork.
-func (s *Search) choices(into *futures, n int32, f walk.Fork) {
+func (s *Search) choices(into *futures, key []byte, f walk.Fork) {
 	for b := range f.N {
 		if b > 0 {
-			s.load(n, into.tick)
-			f = s.m.Look()
+			s.restore(key, into.tick)
+			s.lookAgain(f)
 		}
-		s.branches++
+		if s.branches++; s.reversed() {
+			b = f.N - 1 - b
+		}
 		s.m.Take(f, b)
 		if s.walk(into, away(f, b)); s.err != nil {
 			return
@@ -31,10 +34,18 @@ func (s *Search) choices(into *futures, n int32, f walk.Fork) {
 	}
 }
 
+// lookAgain prepares a restored machine for another branch of a fork. Orders that were begun one by one must all be taken so.
+func (s *Search) lookAgain(f walk.Fork) walk.Fork {
+	if f.Kind == walk.ForkOrder {
+		defer s.mon.laws.Reduce(s.mon.laws.Reduce(walkhook.ReduceNone))
+	}
+	return s.m.Look()
+}
+
 // holes takes each combination of the holes that are open in one tick. Between two of them no other way leads, so the
 // states there need not be known.
-func (s *Search) holes(into *futures, n int32, f walk.Fork) {
-	for path := onePath; ; s.load(n, into.tick) {
+func (s *Search) holes(into *futures, key []byte, f walk.Fork) {
+	for path := onePath; ; s.restore(key, into.tick) {
 		if path != onePath {
 			f = s.m.Look()
 		}
@@ -62,6 +73,9 @@ func (s *Search) follow(f walk.Fork, p path, note func(walk.Fork, int)) (far int
 	tick, used := f.Tick, 0
 	for more := true; more; used++ {
 		b := p.branch(used)
+		if s.reversed() {
+			b = 1 - b
+		}
 		if note != nil {
 			note(f, b)
 		}

@@ -59,7 +59,7 @@ func TestContendedFamiliesAgreeWithWalking(t *testing.T) {
 			continue
 		}
 		got, err := searched(p)
-		if errors.Is(err, search.ErrTrait) { // a client waits behind its own watchdog
+		if errors.Is(err, search.ErrTrait) {
 			continue
 		}
 		if compared++; err != nil || listed(got) != listed(want) {

@@ -64,29 +64,37 @@ func distinctLines(p *engine.Program) bool {
 	return len(lines) == len(p.Steps)
 }
 
+// with returns random families that have some features, and no acquire with a quorum of its own.
+func with(features randprog.Features) func(uint64) *engine.Program {
+	return func(seed uint64) *engine.Program {
+		p := familyWith(seed, features)
+		for i := range p.Steps {
+			p.Steps[i].Quorum = 0
+		}
+		return p
+	}
+}
+
+func TestSessionsQueuesAndSharesAgreeWithWalking(t *testing.T) {
+	t.Parallel()
+	agrees(t, func(seed uint64) *engine.Program {
+		var features randprog.Features
+		for i, f := range []randprog.Features{randprog.Sessions, randprog.Queues, randprog.Shares, randprog.Policies, randprog.Walked, randprog.Locks} {
+			features |= f * randprog.Features(seed>>i&1)
+		}
+		p := with(features)(seed)
+		p.Ties = p.Ties && features&randprog.Sessions == 0 // keepalives have too many orders to walk
+		return p
+	}, seeds(effort.Of(12_000), 14109, 118474, 132543, 137619))
+}
+
 func TestFeaturesAgreeWithWalking(t *testing.T) {
 	t.Parallel()
 	for name, base := range map[string]func(uint64) *engine.Program{
-		"one lock":   family,
-		"all faults": func(seed uint64) *engine.Program { return familyWith(seed, randprog.All) },
-		"several locks": func(seed uint64) *engine.Program {
-			p := familyWith(seed, randprog.Locks)
-			for i := range p.Steps { // watchdogs beside retries are walked
-				if seed%4 == 0 {
-					p.Steps[i].Retry = 0
-				} else {
-					p.Steps[i].Watchdog = 0
-				}
-			}
-			return p
-		},
-		"restarts": func(seed uint64) *engine.Program {
-			p := familyWith(seed, randprog.Walked|randprog.Locks*randprog.Features(seed%3/2))
-			for i := range p.Steps {
-				p.Steps[i].Quorum = 0
-			}
-			return p
-		},
+		"one lock":      family,
+		"all faults":    with(randprog.All),
+		"several locks": with(randprog.Locks),
+		"restarts":      with(randprog.Walked),
 		"symmetric clients": func(seed uint64) *engine.Program {
 			for next := seed; ; next += 1 << 20 {
 				if p := doubles(next); p != nil && distinctLines(p) {

@@ -1,10 +1,6 @@
 package search
 
-import (
-	"encoding/binary"
-
-	"dlock/engine"
-)
+import "encoding/binary"
 
 // finals gives what several resources end with a number, so that an outcome has one. Of a single resource it is the value itself.
 type finals struct {
@@ -13,10 +9,12 @@ type finals struct {
 	numbers map[string]int32
 	row     []int32 // scratch
 	key     []byte
+
+	shared, own []int32 // caches of shareFinal and ownFinal
 }
 
 func (f *finals) begin(resources int) {
-	f.n, f.rows, f.numbers = resources, f.rows[:0], nil
+	f.n, f.rows, f.numbers, f.shared, f.own = resources, f.rows[:0], nil, f.shared[:0], f.own[:0]
 	if resources > 1 {
 		f.numbers = map[string]int32{}
 	}
@@ -81,24 +79,4 @@ func (f *finals) values(final int32) []int32 {
 		return []int32{final}
 	}
 	return f.rows[int(final)*f.n : int(final+1)*f.n]
-}
-
-// known turns saved values into those of this search; it is false if one is not there.
-func (f *finals) known(saved func() int64, values []int32) (final int32, ok bool) {
-	f.row = f.row[:0]
-	for range f.n {
-		v := saved()
-		if v < -1 || v >= int64(len(values)) {
-			return 0, false
-		}
-		if v >= 0 {
-			f.row = append(f.row, values[v])
-		} else {
-			f.row = append(f.row, engine.None)
-		}
-	}
-	if f.n == 1 {
-		return f.row[0], true
-	}
-	return f.number(), true
 }

@@ -2,6 +2,8 @@ package search
 
 import (
 	"math"
+	"math/bits"
+	"slices"
 
 	"dlock/audit"
 	"dlock/engine"
@@ -36,87 +38,72 @@ type futures struct {
 	last     engine.Tick
 	outcomes []outcome
 	breaches []breach
+	index    map[class]int // see find
+}
+
+func (f *futures) reset(tick engine.Tick) {
+	f.tick, f.last, f.outcomes, f.breaches = tick, -1, f.outcomes[:0], f.breaches[:0]
+}
+
+// addOutcome adds an outcome without members, which reuses the memory of an earlier one.
+func (f *futures) addOutcome() *outcome {
+	n := len(f.outcomes)
+	f.outcomes = slices.Grow(f.outcomes, 1)[:n+1]
+	o := &f.outcomes[n]
+	o.members = o.members[:0]
+	return o
 }
 
 // Decided gives, to a function that Keep names, how many members are decided; of a number too large for it, the largest.
 func (s *Search) Decided() int64 {
-	sum, each := count{}, small(1)
-	ok := true
-	take := func(f *futures, begun bool) {
-		for _, o := range f.outcomes {
-			n, fits := o.members.times(each)
-			if ok = ok && fits; ok {
-				sum, ok = sum.add(n)
-			}
+	sum, each, next := count{0}, count{1}, count{}
+	for _, f := range append([]*futures{s.root}, s.gather[:s.depth]...) {
+		for i := range f.outcomes {
+			sum.addProduct(f.outcomes[i].members, each)
 		}
-		if begun && ok {
-			each, ok = each.times(f.factor)
+		if len(sum) > 1 || sum[0] > math.MaxInt64 {
+			return math.MaxInt64
 		}
-	}
-	take(s.root, s.depth > 0)
-	for i, f := range s.gather[:s.depth] {
-		take(f, i < s.depth-1)
-	}
-	if !ok || !sum.isSmall() || sum[0] > math.MaxInt64 {
-		return math.MaxInt64
+		if len(each) == 1 {
+			next.addProduct(each, f.factor)
+			each, next = next, each[:0]
+		}
 	}
 	return int64(sum[0])
 }
 
-func (s *Search) checked(c count, ok bool) count {
-	if !ok {
-		s.err = ErrTooMany
-	}
-	return c
-}
-
 // end adds a schedule that came to its end.
-func (s *Search) end(into *futures, w *way, away int32) {
-	s.merge(into, &outcome{members: w.factor, broken: w.broken, final: s.final(), away: away, events: w.events})
-	s.mergeWay(into, w, Cost{Away: away, Events: w.events})
+func (s *Search) end(into *futures, w *verdict, away int32) {
+	into.merge(&outcome{members: count{1}, broken: w.broken, final: s.final(), away: away, events: w.events})
+	into.mergeWay(w, Cost{Away: away, Events: w.events})
 }
 
-// through adds a state's futures, as they are after what happened on the way to it. The values are the state's, as the
-// caller knows them, and so are those who had the places of others.
-func (s *Search) through(into *futures, w *way, n int32, values, moved []int32, away int32) {
-	nd := s.nodes[n]
-	if nd.outcomes.n == 0 {
+// through adds a state's futures, as they are after what happened on the way to it, and changes next in doing so. The values are the
+// state's, as the caller knows them, and so are those who had the places of others.
+func (s *Search) through(into *futures, w *verdict, next *futures, values, moved []int32, away int32) {
+	if len(next.outcomes) == 0 {
 		return // none of them was decided
 	}
-	at := w.fork.Tick
-	if nd.last >= 0 {
-		into.last = max(into.last, at+nd.last-into.tick)
+	if next.last >= 0 {
+		into.last = max(into.last, next.tick+next.last-into.tick)
 	}
-	least := Cost{Away: math.MaxInt32}
-	several := w.factor != small(1)
-	outcomes := s.outcomes.get(nd.outcomes)
-	for i := range outcomes {
-		o := outcomes[i]
+	for i := range next.outcomes {
+		o := &next.outcomes[i]
 		o.broken |= w.broken
 		o.events += w.events
 		o.away += away
 		o.final = s.rebase(o.final, values, moved)
-		if several {
-			o.members = s.checked(o.members.times(w.factor))
-		}
-		if o.away < least.Away || o.away == least.Away && o.events < least.Events {
-			least = Cost{Away: o.away, Events: o.events}
-		}
-		s.merge(into, &o)
+		into.merge(o)
 	}
-	s.mergeWay(into, w, least)
-	for _, b := range s.breaches.get(nd.breaches) {
+	if w.broken != 0 {
+		into.mergeWay(w, next.least())
+	}
+	for _, b := range next.breaches {
 		b.cost.Away += away
 		if b.cost.Harm != atHorizon {
-			b.cost.Harm += at - into.tick
+			b.cost.Harm += next.tick - into.tick
 		}
-		if w.broken.Has(b.law) {
-			if b.law != audit.TokenRegress {
-				continue
-			}
-			// It is known later, and may be older: it is about the moment of a quorum.
-			b.cost.Harm = min(b.cost.Harm, w.first[b.law]-into.tick)
-		}
+		// It may be older than one on the way: token-regress is about the moment of a quorum, and is known later.
 		b.cost.Events += w.events
 		into.mergeBreach(b)
 	}
@@ -131,33 +118,55 @@ func (s *Search) rebase(final int32, values, moved []int32) int32 {
 }
 
 // mergeWay adds the laws that were broken on the way, in the smallest of the futures that follow it.
-func (s *Search) mergeWay(into *futures, w *way, c Cost) {
-	for l := range audit.NumLaws {
-		if w.broken.Has(l) {
-			if c.Harm = atHorizon; l.Kind() != audit.Liveness {
-				c.Harm = w.first[l] - into.tick
-			}
-			into.mergeBreach(breach{law: l, cost: c})
+func (f *futures) mergeWay(w *verdict, c Cost) {
+	for laws := w.broken; laws != 0; laws &= laws - 1 {
+		l := audit.Law(bits.TrailingZeros32(uint32(laws)))
+		if c.Harm = w.first[l]; c.Harm != atHorizon {
+			c.Harm -= f.tick
 		}
+		f.mergeBreach(breach{law: l, cost: c})
 	}
 }
 
-// merge adds an outcome; of two of one class the smaller one's cost is kept.
-func (s *Search) merge(into *futures, o *outcome) {
-	for i := range into.outcomes {
-		l := &into.outcomes[i]
-		if l.broken != o.broken || l.final != o.final {
-			continue
-		}
-		if !l.members.grow(&o.members) {
-			s.err = ErrTooMany
-		}
-		if o.smaller(l) {
+// merge adds an outcome of the branch that is being walked; of two of one class the smaller one's cost is kept.
+func (f *futures) merge(o *outcome) {
+	if l := f.find(class{o.broken, o.final}); l != nil {
+		if l.members.addProduct(o.members, f.factor); o.smaller(l) {
 			l.away, l.events = o.away, o.events
 		}
 		return
 	}
-	into.outcomes = append(into.outcomes, *o)
+	l := f.addOutcome()
+	l.broken, l.final, l.away, l.events = o.broken, o.final, o.away, o.events
+	l.members.addProduct(o.members, f.factor)
+}
+
+type class struct {
+	broken Laws
+	final  int32
+}
+
+// scanned is how many outcomes are searched linearly. Those after them are indexed.
+const scanned = 32
+
+// find returns the outcome of a class, or nil; the caller then has to add it.
+func (f *futures) find(c class) *outcome {
+	for i := range min(len(f.outcomes), scanned) {
+		if o := &f.outcomes[i]; o.broken == c.broken && o.final == c.final {
+			return o
+		}
+	}
+	if len(f.outcomes) < scanned {
+		return nil
+	}
+	if len(f.outcomes) == scanned {
+		f.index = map[class]int{}
+	}
+	if i, found := f.index[c]; found {
+		return &f.outcomes[i]
+	}
+	f.index[c] = len(f.outcomes)
+	return nil
 }
 
 func (f *futures) mergeBreach(b breach) {

@@ -1,321 +1,187 @@
 package search
 
 import (
-	"encoding/binary"
-	"slices"
+	"math/bits"
 
 	"dlock/audit"
 	"dlock/engine"
 	"dlock/engine/walk"
+	"dlock/internal/sim/walkhook"
 )
 
 // monitor judges the laws while a schedule is walked: each from what the record just gained and from what is still open
 // in it. docs/laws.md has the definitions; the tests hold its verdicts against the audit's on whole records.
 type monitor struct {
-	bound   bool
-	timed   bool        // see noteTime
-	regress engine.Tick // the earliest breach of token-regress that is known since then: it may lie in the past
-	events  int32       // since the state that the walk began at
-	poll    engine.Tick // the last tick at which a retry or a watchdog asked or is to ask; -1 for none
+	m     *walk.Walk
+	laws  walkhook.Extension
+	rec   *engine.Record
+	timed bool // see noteTime
 
-	base, seen                int // events: at the state, and looked at
-	promises, beliefs, grants int // looked at
-
-	// The rest is known only where the horizon is part of a state.
-	granted  []uint64 // by lock: clients that ever got it, as bits
-	placed   []int64  // scratch
-	starving []int64  // acquires whose retrying the horizon ended, ascending; see waiting
-	locks    int      // of the program
+	verdict                     // since the state that the walk began at
+	seen, promises, beliefs int // entries of the record that were looked at
 }
 
-// waiting is an acquire whose retrying the horizon ended: its step, and below that a bit for each lock of the program, of which as
-// many are used as the acquire takes, in its order. A bit says that a quorum was free since.
-func waiting(step int32, locks int) int64 { return int64(step) << locks }
+// verdict is what happened in a stretch of a schedule.
+type verdict struct {
+	broken Laws
+	events int32
+	poll   engine.Tick                // the last tick at which a retry or a watchdog asked or is to ask; -1 for none
+	first  [audit.NumLaws]engine.Tick // when a broken law was first broken
+}
 
-// stepOf gives the step of one that waits.
-func (o *monitor) stepOf(w int64) int32 { return int32(w >> o.locks) }
-
-func (s *Search) newMonitor() monitor {
-	locks := s.p.LockCount()
-	timed := s.p.Settings.Deadline != engine.DeadlineOff || s.p.Settings.Overdue == engine.OverdueSend
-	return monitor{bound: s.bound, timed: timed, regress: engine.Forever, locks: locks, granted: make([]uint64, locks)}
+func (v *verdict) note(l audit.Law, broken bool, at engine.Tick) {
+	if broken && (!v.broken.Has(l) || at < v.first[l]) {
+		v.broken, v.first[l] = v.broken|1<<l, at
+	}
 }
 
 // begin begins at a state: what the record holds then is not news.
 func (o *monitor) begin(rec *engine.Record) {
-	o.base, o.seen, o.events, o.poll, o.regress = len(rec.Events), len(rec.Events), 0, -1, engine.Forever
-	o.promises, o.beliefs, o.grants = len(rec.Promises), len(rec.Beliefs), len(rec.Grants)
+	o.broken, o.events, o.poll = 0, 0, -1
+	o.seen, o.promises, o.beliefs = len(rec.Events), len(rec.Promises), len(rec.Beliefs)
 }
 
-// load begins at a restored state; the rest of its key is the monitor's.
-func (o *monitor) load(rest []byte, rec *engine.Record) {
-	o.begin(rec)
-	if !o.bound {
-		return
+// next judges the last piece of work and the timers that follow it, and returns the next fork.
+func (o *monitor) next() walk.Fork {
+	o.look() // before time goes on
+	before := o.m.Now()
+	f := o.m.Look()
+	if o.m.Now() == before {
+		return f
 	}
-	for lock := range o.granted {
-		var n int
-		o.granted[lock], n = binary.Uvarint(rest)
-		rest = rest[n:]
+	aside := o.m.BeliefsAside()
+	if o.look(); o.m.BeliefsAside() != aside { // more work is independent now
+		return o.m.Look()
 	}
-	o.starving = o.starving[:0]
-	for len(rest) > 0 {
-		w, n := binary.Uvarint(rest)
-		o.starving = append(o.starving, int64(w))
-		rest = rest[n:]
-	}
+	return f
 }
 
-// save appends what the monitor has to remember, with clients in the places that the machine's last snapshot gave them.
-func (o *monitor) save(key []byte, m *walk.Walk) []byte {
-	if !o.bound {
-		return key
-	}
-	for _, clients := range o.granted {
-		key = binary.AppendUvarint(key, m.PlacedSet(clients))
-	}
-	o.placed = o.placed[:0]
-	for _, s := range o.starving {
-		step := o.stepOf(s)
-		o.placed = append(o.placed, s-waiting(step, o.locks)+waiting(m.PlacedStep(step), o.locks))
-	}
-	slices.Sort(o.placed)
-	for _, w := range o.placed {
-		key = binary.AppendUvarint(key, uint64(w))
-	}
-	return key
-}
-
-// look judges the last piece of work, and gives the laws that it broke.
-func (o *monitor) look(m *walk.Walk, rec *engine.Record) Laws {
-	var broken Laws
+func (o *monitor) look() {
+	rec := o.rec
 	for ; o.seen < len(rec.Events); o.seen++ {
-		e := &rec.Events[o.seen]
-		if o.timed {
-			o.noteTime(e, rec)
-		}
-		switch {
-		case e.Outcome == engine.Accepted, e.Outcome == engine.Performed && e.Reason == engine.ReasonNone:
-			broken |= o.accepted(m, rec.Program, &rec.Writes[e.Index])
-		case e.Outcome == engine.Rejected:
-			if (e.Reason == engine.ReasonStale || e.Reason == engine.ReasonStrict) && m.Holds(e.Client, rec.Program.Steps[e.Step].Lock) {
-				broken |= 1 << audit.RefusedHolder
-			}
-		case e.Verb == engine.ClientRestart:
-			o.starving = slices.DeleteFunc(o.starving, func(w int64) bool { return rec.Program.Steps[o.stepOf(w)].Client == e.Client })
-		case e.Outcome == engine.Waiting:
-			// The horizon ends the retrying now if it comes before the next poll, even one that a crash would prevent.
-			o.poll = max(o.poll, e.At.Tick+rec.Program.Steps[e.Step].Retry)
-		case e.Verb == engine.Acquire || e.Background:
-			o.poll = max(o.poll, e.Sent)
-		}
+		o.event(&rec.Events[o.seen])
 	}
-	o.events = int32(o.seen - o.base)
-	for ; o.grants < len(rec.Grants); o.grants++ {
-		if g := &rec.Grants[o.grants]; o.bound && rec.Trials[rec.Attempts[g.Attempt].Trial].End == engine.TrialGranted {
-			for lock := range rec.Program.LocksOf(&rec.Program.Steps[rec.Attempts[g.Attempt].Step]) {
-				o.granted[lock] |= 1 << g.Client
-			}
-		}
+	regress, orphan := o.m.Settled()
+	o.note(audit.TokenRegress, regress != engine.Forever, regress)
+	o.note(audit.Orphan, orphan, atHorizon)
+	o.note(audit.Unfair, rec.Program.Fairness && o.laws.Unfair(), atHorizon)
+	for ; o.promises < len(rec.Promises); o.promises++ {
+		o.promised(o.promises)
 	}
-	broken |= o.settled(m)
-	if o.promises < len(rec.Promises) {
-		broken |= o.promised(m.Now(), rec)
+	for ; o.beliefs < len(rec.Beliefs) && !o.m.BeliefsAside(); o.beliefs++ {
+		o.believed(&rec.Beliefs[o.beliefs])
 	}
-	if o.beliefs < len(rec.Beliefs) && !m.BeliefsAside() {
-		o.beliefs = len(rec.Beliefs)
-		if believedTwice(rec) {
-			broken |= 1 << audit.DoubleBelief
-			m.SetBeliefsAside() // once is enough, and states that differ in nothing else are one
-		}
+}
+
+func (o *monitor) event(e *engine.Event) {
+	if o.events++; o.timed {
+		o.noteTime(e)
 	}
-	if o.bound {
-		for i := range rec.Trials {
-			if t := &rec.Trials[i]; t.End == engine.TrialHorizon && t.Ended == m.Now() {
-				o.starving = slices.DeleteFunc(o.starving, func(w int64) bool { return o.stepOf(w) == t.Step }) // the last to end counts
-				at, _ := slices.BinarySearch(o.starving, waiting(t.Step, o.locks))
-				o.starving = slices.Insert(o.starving, at, waiting(t.Step, o.locks))
-			}
-		}
+	switch {
+	case e.Outcome == engine.Accepted, e.Outcome == engine.Performed && e.Reason == engine.ReasonNone:
+		w := &o.rec.Writes[e.Index]
+		o.note(audit.StaleWrite, w.Verb != engine.Do && o.laws.Stale(w.Of, w.Token), e.At.Tick)
+		o.note(audit.DoneTwice, w.Again, e.At.Tick)
+		o.note(audit.LostUpdate, w.Verb == engine.Append && w.Base < w.Version-1, e.At.Tick)
+		o.note(audit.UnlockedWrite, !o.m.Holds(w.Client, o.rec.Program.GuardOf(w.Of)), e.At.Tick)
+	case e.Outcome == engine.Rejected:
+		fenced := e.Reason == engine.ReasonStale || e.Reason == engine.ReasonStrict
+		o.note(audit.RefusedHolder, fenced && o.m.Holds(e.Client, o.rec.Program.Steps[e.Step].Lock), e.At.Tick)
+	case e.Outcome == engine.Waiting:
+		// The horizon ends the retrying now if it comes before the next poll, even one that a crash would prevent.
+		o.poll = max(o.poll, e.At.Tick+o.rec.Program.Steps[e.Step].Retry)
+	case e.Verb == engine.Acquire || e.Background:
+		o.poll = max(o.poll, e.Sent)
 	}
-	return broken
 }
 
 // noteTime counts an event, and the end of a pause, as a poll. Deadlines and overdue renewals consult the horizon without leaving an
 // event, so with them anything after the horizon may depend on it.
-func (o *monitor) noteTime(e *engine.Event, rec *engine.Record) {
+func (o *monitor) noteTime(e *engine.Event) {
 	o.poll = max(o.poll, e.At.Tick)
 	if e.Verb == engine.Pause {
-		o.poll = max(o.poll, rec.Pauses[e.Index].End)
+		o.poll = max(o.poll, o.rec.Pauses[e.Index].End)
 	}
 }
 
-// believedTwice tells whether two clients believe that they hold one lock.
-func believedTwice(rec *engine.Record) bool {
-	var believed [engine.MaxLocks]bool
-	for i := range rec.Beliefs {
-		if b := &rec.Beliefs[i]; b.End == engine.Never() {
-			if believed[b.Lock] {
-				return true
-			}
-			believed[b.Lock] = true
+// crowd is the clients that have a lock at one moment, as bits.
+type crowd struct{ all, exclusive uint64 }
+
+func (c *crowd) add(client int32, shared bool) {
+	if c.all |= 1 << client; !shared {
+		c.exclusive |= 1 << client
+	}
+}
+
+func (c *crowd) exceeds(set *engine.Settings) bool {
+	return c.exclusive != 0 && bits.OnesCount64(c.all) > max(set.Permits, 1)
+}
+
+func within(m, start, end engine.Moment) bool { return m.Before(end) && !m.Before(start) }
+
+// believed judges the moment at which a belief begins.
+func (o *monitor) believed(b *engine.Belief) {
+	var believers crowd
+	for i := range o.rec.Beliefs {
+		if c := &o.rec.Beliefs[i]; c.Lock == b.Lock && within(b.Start, c.Start, c.End) {
+			believers.add(c.Client, c.Shared)
 		}
 	}
-	return false
+	if believers.exceeds(o.rec.Program.SettingsOf(b.Lock)) {
+		o.note(audit.DoubleBelief, true, b.Start.Tick)
+		o.m.SetBeliefsAside() // once is enough, and states that differ in nothing else are one
+	}
 }
 
-// settled looks at what is known of acquires only when nothing of them is under way any more.
-func (o *monitor) settled(m *walk.Walk) Laws {
-	var broken Laws
-	regress, orphan := m.Settled()
-	if regress != engine.Forever {
-		broken |= 1 << audit.TokenRegress
-		o.regress = min(o.regress, regress)
+// promised judges the moment at which a promise begins.
+func (o *monitor) promised(index int) {
+	p, servers := &o.rec.Promises[index], int32(o.rec.Program.Settings.Servers)
+	if !p.Start.Before(p.End) {
+		return
 	}
-	if orphan {
-		broken |= 1 << audit.Orphan
-	}
-	return broken
-}
-
-func (o *monitor) accepted(m *walk.Walk, p *engine.Program, w *engine.WriteOp) Laws {
-	var broken Laws
-	if w.Verb != engine.Do {
-		if w.Token < m.Accepted[w.Of] {
-			broken |= 1 << audit.StaleWrite
-		}
-		m.Accepted[w.Of] = max(m.Accepted[w.Of], w.Token)
-	}
-	if w.Again {
-		broken |= 1 << audit.DoneTwice
-	}
-	if w.Verb == engine.Append && w.Base < w.Version-1 {
-		broken |= 1 << audit.LostUpdate
-	}
-	if !m.Holds(w.Client, p.GuardOf(w.Of)) {
-		broken |= 1 << audit.UnlockedWrite
-	}
-	return broken
-}
-
-// promised looks for other clients' promises that are open beside new ones.
-func (o *monitor) promised(now engine.Moment, rec *engine.Record) Laws {
-	var broken Laws
-	fresh := o.promises
-	o.promises = len(rec.Promises)
-	servers := int32(rec.Program.Settings.Servers)
-	for i := fresh; i < len(rec.Promises); i++ {
-		p := &rec.Promises[i]
-		if !now.Before(p.End) {
-			continue
-		}
-		lock := p.Server / servers
-		quorum := rec.Program.SettingsOf(lock).Quorum
-		for k := range rec.Promises {
-			q := &rec.Promises[k]
-			if q.Client == p.Client || q.Server/servers != lock || !now.Before(q.End) {
-				continue
-			}
-			if q.Server == p.Server {
-				broken |= 1 << audit.Overlap
-			}
-			if quorum == 1 || promisedServers(now, rec, p.Client, lock) >= quorum && promisedServers(now, rec, q.Client, lock) >= quorum {
-				broken |= 1 << audit.DoubleHold
+	lock, rivals, overlaps := p.Server/servers, false, 0
+	for i := range index {
+		if q := &o.rec.Promises[i]; p.Start.Before(q.End) && q.Client != p.Client && q.Server/servers == lock && !(p.Shared && q.Shared) {
+			if rivals = true; q.Server == p.Server {
+				overlaps++
 			}
 		}
 	}
-	return broken
-}
-
-// promisedServers counts the servers at which a client has an open promise of a lock.
-func promisedServers(now engine.Moment, rec *engine.Record, client, lock int32) int {
-	n, servers := 0, int32(rec.Program.Settings.Servers)
-	for i := range rec.Promises {
-		p := &rec.Promises[i]
-		if p.Client != client || p.Server/servers != lock || !now.Before(p.End) {
-			continue
-		}
-		again := false
-		for k := range i {
-			q := &rec.Promises[k]
-			again = again || q.Client == client && q.Server == p.Server && now.Before(q.End)
-		}
-		if !again {
-			n++
-		}
-	}
-	return n
-}
-
-// wait notes which of those who were still asking at the horizon could have the lock by a tick before which nothing happens
-// any more. Until the next change servers only become free.
-func (o *monitor) wait(m *walk.Walk, p *engine.Program, tick engine.Tick) {
-	if tick < p.Settings.Horizon {
-		return // a chance between the last poll and the horizon was missed
-	}
-	for i, w := range o.starving {
-		o.starving[i] |= o.free(m, p, w, tick)
+	if set := o.rec.Program.SettingsOf(lock); rivals {
+		holders := o.holders(lock, p.Start)
+		o.note(audit.Overlap, overlaps >= max(set.Permits, 1), p.Start.Tick)
+		o.note(audit.DoubleHold, holders.exceeds(set), p.Start.Tick)
 	}
 }
 
-// end judges what only the end of a schedule shows: who was still asking at the horizon, and whether waiting could ever
-// have helped.
-func (o *monitor) end(m *walk.Walk, p *engine.Program) Laws {
-	broken := o.settled(m)
-	if m.Unreleased() {
-		broken |= 1 << audit.Orphan
-	}
-	for _, w := range o.starving {
-		s := &p.Steps[o.stepOf(w)]
-		if m.Crashed(s.Client) {
-			continue
-		}
-		for lock := range p.LocksOf(s) {
-			if o.granted[lock]&(1<<s.Client) == 0 {
-				broken |= 1 << audit.Starvation
+// holders returns the clients that have promises of a quorum at a moment.
+func (o *monitor) holders(lock int32, at engine.Moment) (holders crowd) {
+	var all, exclusive [MaxClients]int16
+	servers, quorum := int32(o.rec.Program.Settings.Servers), int16(o.rec.Program.SettingsOf(lock).Quorum)
+	for sv := lock * servers; sv < (lock+1)*servers; sv++ {
+		var here crowd
+		for i := range o.rec.Promises {
+			if p := &o.rec.Promises[i]; p.Server == sv && within(at, p.Start, p.End) {
+				here.add(p.Client, p.Shared)
 			}
 		}
-		all := int64(1)<<(1+s.Also.Len()) - 1
-		if freed := w | o.free(m, p, w, engine.Forever); freed&all != all {
-			broken |= 1 << audit.Deadlock
-		}
-	}
-	return broken
-}
-
-// needsRecord tells, at the end of a schedule, whether a client waits while its own watchdog runs. Whether it waits behind itself
-// for ever depends on renewals and leases that states no longer have, so only the audit of a whole record can judge it.
-func (o *monitor) needsRecord(m *walk.Walk, p *engine.Program) bool {
-	return slices.ContainsFunc(o.starving, func(w int64) bool { return m.Renews(p.Steps[o.stepOf(w)].Client) })
-}
-
-// free tells, as bits, for which locks an acquire that waits would find a quorum of the servers that it asks free at a tick; those
-// that were free before are not looked at.
-func (o *monitor) free(m *walk.Walk, p *engine.Program, w int64, tick engine.Tick) (free int64) {
-	s := &p.Steps[o.stepOf(w)]
-	bit := int64(1)
-	for lock := range p.LocksOf(s) {
-		if w&bit == 0 && freeLock(m, p, s, lock, tick) {
-			free |= bit
-		}
-		bit <<= 1
-	}
-	return free
-}
-
-func freeLock(m *walk.Walk, p *engine.Program, s *engine.Step, lock int32, tick engine.Tick) bool {
-	n, first := 0, lock*int32(p.Settings.Servers)
-	if s.Servers.Len() == 0 {
-		for sv := range int32(p.Settings.Servers) {
-			if m.Admits(s, first+sv, tick) {
-				n++
+		for ; here.all != 0; here.all &= here.all - 1 {
+			c := bits.TrailingZeros64(here.all)
+			exclusive[c] += int16(here.exclusive >> c & 1)
+			if all[c]++; all[c] >= quorum {
+				holders.add(int32(c), exclusive[c] < quorum)
 			}
 		}
 	}
-	for _, sv := range p.ServerIDs[s.Servers.Lo:s.Servers.Hi] {
-		if m.Admits(s, first+sv, tick) {
-			n++
-		}
-	}
-	return n >= p.SettingsOf(lock).Quorum
+	return holders
+}
+
+// end judges what only the end of a schedule shows. It returns false if deadlock cannot be judged without the whole record.
+func (o *monitor) end() bool {
+	o.look()
+	starvation, deadlock, known := o.laws.Liveness()
+	o.note(audit.Orphan, o.m.Unreleased(), atHorizon)
+	o.note(audit.Starvation, starvation, atHorizon)
+	o.note(audit.Deadlock, deadlock, atHorizon)
+	return known
 }

@@ -68,13 +68,10 @@ func Replay(p *engine.Program, lines []int32) (*engine.Record, error) {
 			m.End()
 			return rec, nil
 		}
-		branch := 0
 		if len(lines) == 0 {
 			return nil, ErrOrder
 		}
-		for branch < f.N && m.NextLine(branch) != lines[0] {
-			branch++
-		}
+		branch := branchTo(m, f, lines[0])
 		if branch == f.N {
 			return nil, ErrOrder
 		}

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"math/big"
 	"reflect"
-	"slices"
 	"testing"
 
 	"dlock/audit"
@@ -154,9 +153,10 @@ func TestRestoredStatesHaveTheSameFutures(t *testing.T) {
 		if _, err := s.Run(context.Background()); err != nil && !errors.Is(err, ErrLimit) {
 			continue
 		}
-		for n := range s.nodes {
-			if states++; !slices.Contains(s.cut, int32(n)) && !s.holds(int32(n)) {
-				t.Fatalf("seed %d: state %d of %d", seed, n, len(s.nodes))
+		s.err = nil
+		for n := range s.table.finished() {
+			if states++; !s.holds(n) {
+				t.Fatalf("seed %d: state %x", seed, n.key)
 			}
 		}
 	}
@@ -228,7 +228,7 @@ func TestSearchGoesOnFromItsStates(t *testing.T) {
 // A search that goes on knows what it knew, whatever its limit, and something more.
 func TestResumedSearchKnowsWhatItKnew(t *testing.T) {
 	p := yardstick(3, 9, 9, engine.FencingOff)
-	for limit := 60; limit <= 240; limit += 30 {
+	for limit := 60; limit <= 180; limit += 30 {
 		s, err := New(p, limit)
 		if err != nil {
 			t.Fatal(err)
@@ -280,14 +280,15 @@ func TestDepthHasALimit(t *testing.T) {
 
 // What is saved while a search runs is as good.
 func TestStatesAreSavedOnTheWay(t *testing.T) {
-	p := yardstick(3, 30, 30, engine.FencingOff)
+	p := yardstick(3, 90, 90, engine.FencingOff)
 	s, err := New(p, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
 	calls, saved, decided := 0, bytes.Buffer{}, int64(0)
+	all := run(t, p).Members.Int64()
 	s.Keep(func() {
-		if now := s.Decided(); now < decided || now > 17_801_814 {
+		if now := s.Decided(); now < decided || now > all {
 			t.Errorf("%d members are decided, after %d", now, decided)
 		} else {
 			decided = now

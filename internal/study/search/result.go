@@ -36,6 +36,10 @@ type Class struct {
 	Cost    Cost // of its smallest member
 }
 
+func byOutcome(a, b Class) int {
+	return cmp.Or(cmp.Compare(a.Broken, b.Broken), cmp.Compare(a.Final, b.Final))
+}
+
 // Result is the answer about one family.
 type Result struct {
 	Members *big.Int
@@ -50,14 +54,17 @@ type Result struct {
 
 // result puts the answer into the names of the world.
 func (s *Search) result(root *futures) *Result {
-	r := &Result{Members: new(big.Int), States: len(s.nodes), Branches: s.branches, Bytes: s.keys.n}
+	r := &Result{Members: new(big.Int), States: int(s.table.states.Load()), Branches: s.branches}
+	for i := range s.table.stores {
+		r.Bytes += s.table.stores[i].keyBytes
+	}
 	for _, o := range root.outcomes {
 		c := Class{Broken: o.broken, Final: s.finalText(o.final), Members: o.members.big(), Cost: Cost{Away: o.away, Events: o.events}}
 		r.Members.Add(r.Members, c.Members)
 		r.Classes = append(r.Classes, c)
 	}
 	slices.SortFunc(r.Classes, func(a, b Class) int {
-		return cmp.Or(cmp.Compare(a.Broken, b.Broken), cmp.Compare(a.Final, b.Final), a.Cost.Compare(b.Cost))
+		return cmp.Or(byOutcome(a, b), a.Cost.Compare(b.Cost))
 	})
 	merged := r.Classes[:0]
 	for _, c := range r.Classes {
@@ -67,7 +74,7 @@ func (s *Search) result(root *futures) *Result {
 		}
 		merged = append(merged, c)
 	}
-	r.Classes = merged
+	r.Classes, s.classes = merged, merged
 	for _, b := range root.breaches {
 		r.Broken |= 1 << b.law
 		if b.cost.Harm == atHorizon {

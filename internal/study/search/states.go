@@ -3,6 +3,7 @@ package search
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"encoding/binary"
 	"errors"
@@ -12,7 +13,6 @@ import (
 	"strings"
 
 	"dlock/audit"
-	"dlock/engine"
 )
 
 // ErrStates says that a text is not what SaveStates wrote of the same family.
@@ -24,10 +24,10 @@ var ErrOutdated = errors.New("another version of dlock made them")
 const statesPrefix = "dlock states "
 
 // statesMagic begins what SaveStates writes; its number is that of the form of states and of what SaveStates makes of them.
-const statesMagic = statesPrefix + "4\n"
+const statesMagic = statesPrefix + "5\n"
 
 // maxStateText is how long a key or a text of saved states may be, in bytes.
-const maxStateText = 1 << 20
+const maxStateText = 1 << 25
 
 // SaveStates writes the states that were worked out to their end, compressed. A search of the same family that loads them
 // before it runs gives the same answer as one from the start, and does only what is left. It may be called while the search
@@ -43,46 +43,20 @@ func (s *Search) SaveStates(w io.Writer) error {
 	}
 	b := &statesWriter{w: bufio.NewWriter(z)}
 	b.text(statesMagic)
-	b.num(int64(len(s.rec.Values)))
-	for _, v := range s.rec.Values {
-		b.num(int64(v.Prev))
-		b.text(v.Text)
+	defer s.table.freeze()()
+	b.num(int64(len(s.table.finals.texts)))
+	for _, text := range s.table.finals.texts {
+		b.text(text)
 	}
 	if s.bound {
 		b.num(1)
 	} else {
 		b.num(0)
 	}
-	open := map[int32]bool{}
-	for _, n := range s.cut {
-		open[n] = true
-	}
-	for i := range s.nodes {
-		n := &s.nodes[i]
-		if n.open || open[int32(i)] {
-			continue
-		}
+	for n := range s.table.finished() {
 		b.num(1)
-		b.text(string(s.keys.get(n.key)))
-		b.num(int64(n.last))
-		b.num(int64(n.outcomes.n))
-		for _, o := range s.outcomes.get(n.outcomes) {
-			for _, w := range o.members {
-				b.num(int64(w))
-			}
-			b.num(int64(o.broken))
-			for _, v := range s.ends.values(o.final) {
-				b.num(int64(v))
-			}
-			b.num(int64(o.away))
-			b.num(int64(o.events))
-		}
-		b.num(int64(n.breaches.n))
-		for _, r := range s.breaches.get(n.breaches) {
-			for _, v := range [...]int64{int64(r.law), int64(r.cost.Away), int64(r.cost.Harm), int64(r.cost.Events)} {
-				b.num(v)
-			}
-		}
+		b.text(string(n.key))
+		b.text(string(n.futures))
 	}
 	b.num(0)
 	return errors.Join(b.err, b.w.Flush(), z.Close())
@@ -128,27 +102,31 @@ func (s *Search) goOn() (err error) {
 		}
 		return fmt.Errorf("%w: %w", ErrStates, err)
 	}
-	s.mon = s.newMonitor()
-	for n := 0; n < len(s.nodes); n += 1 + len(s.nodes)/checkedStates {
-		if !s.holds(int32(n)) {
+	s.start()
+	states, i := int(s.table.states.Load()), 0
+	for n := range s.table.finished() {
+		if i%(1+states/checkedStates) == 0 && !s.holds(n) {
 			return fmt.Errorf("%w: %w", ErrStates, ErrOutdated)
 		}
+		i++
 	}
-	s.branches, s.resumed = 0, len(s.nodes)
+	s.branches, s.resumed, s.loaded = 0, states, true
 	return nil
 }
 
 // holds works a state out again, from those that follow it.
-func (s *Search) holds(n int32) bool {
-	nd := s.nodes[n]
+func (s *Search) holds(n *node) bool {
 	s.known = true
 	defer func() { s.known = false }()
-	tick := s.m.SavedTick(s.keys.get(nd.key), s.bound)
-	s.load(n, tick)
-	into := &futures{tick: tick, last: -1}
-	s.branch(into, n, s.m.Look())
-	return s.err == nil && into.last == nd.last && slices.Equal(into.outcomes, s.outcomes.get(nd.outcomes)) &&
-		slices.Equal(into.breaches, s.breaches.get(nd.breaches))
+	got := &futures{tick: s.m.SavedTick(n.key, s.bound), last: -1}
+	s.restore(n.key, got.tick)
+	s.branch(got, n.key, s.m.Look())
+	want := s.unpack(n.futures)
+	for _, f := range []*futures{got, want} { // their order is that of the worker that found them
+		slices.SortFunc(f.outcomes, func(a, b outcome) int { return cmp.Or(cmp.Compare(a.broken, b.broken), cmp.Compare(a.final, b.final)) })
+		slices.SortFunc(f.breaches, func(a, b breach) int { return cmp.Compare(a.law, b.law) })
+	}
+	return s.err == nil && bytes.Equal(s.pack(nil, got), s.pack(nil, want))
 }
 
 // loadStates reads saved states. Which of the two ways to count they are of, they say themselves.
@@ -164,57 +142,28 @@ func (s *Search) loadStates(saved []byte) error {
 		}
 		return errors.Join(errors.New("they have another form"), r.err)
 	}
-	values := make([]int32, 0, 64)
 	for n := r.num(); n > 0 && r.err == nil; n-- {
-		prev, text := r.num(), r.text()
-		switch {
-		case prev >= int64(len(values)):
-			return errors.New("a value follows one that is not there")
-		case prev >= 0:
-			prev = int64(values[prev])
-		}
-		values = append(values, s.m.Intern(int32(prev), text))
+		s.table.finals.number(r.text())
 	}
 	s.bound = r.num() == 1
-	var outcomes []outcome
-	var breaches []breach
-	for r.num() == 1 && r.err == nil {
-		s.buf = append(s.buf[:0], r.text()...)
-		at, known := s.find(s.buf)
-		if known {
+	for r.num() == 1 {
+		key, packed := []byte(r.text()), []byte(r.text())
+		if r.err != nil {
+			break
+		}
+		if slices.ContainsFunc(s.unpack(packed).breaches, func(b breach) bool { return b.law >= audit.NumLaws }) {
+			return errors.New("a law is none")
+		}
+		n, before, _ := s.table.enter(s.worker, key, true)
+		if before != nil {
 			return errors.New("one stands there twice")
 		}
-		n := s.add(at)
-		if len(s.nodes)%seenEvery == 0 {
+		s.table.finish(s.worker, n, packed, false)
+		if s.table.states.Load()%seenEvery == 0 {
 			if err := s.stop(); err != nil {
 				return err
 			}
 		}
-		last := engine.Tick(r.num())
-		outcomes, breaches = outcomes[:0], breaches[:0]
-		for k := r.num(); k > 0 && r.err == nil; k-- {
-			var o outcome
-			for w := range o.members {
-				o.members[w] = uint64(r.num())
-			}
-			o.broken = Laws(r.num())
-			final, ok := s.ends.known(r.num, values)
-			if !ok {
-				return errors.New("a value is not there")
-			}
-			o.final = final
-			o.away, o.events = int32(r.num()), int32(r.num())
-			outcomes = append(outcomes, o)
-		}
-		for k := r.num(); k > 0 && r.err == nil; k-- {
-			law := r.num()
-			if law < 0 || law >= int64(audit.NumLaws) {
-				return errors.New("a law is none")
-			}
-			breaches = append(breaches, breach{law: audit.Law(law), cost: Cost{Away: int32(r.num()), Harm: engine.Tick(r.num()), Events: int32(r.num())}})
-		}
-		nd := &s.nodes[n]
-		nd.outcomes, nd.breaches, nd.last, nd.open = s.outcomes.put(outcomes), s.breaches.put(breaches), last, false
 	}
 	if r.err == nil {
 		_, r.err = io.Copy(io.Discard, r.r) // to the checksum

@@ -1,135 +1,163 @@
 package search
 
 import (
+	"bytes"
 	"hash/maphash"
-
-	"dlock/engine"
-	"dlock/engine/walk"
+	"iter"
+	"sync"
+	"sync/atomic"
 )
 
-// node is a state with what becomes of it.
+// node is a state with what becomes of it. Its shard's lock guards all but the key and the hash.
 type node struct {
-	key      span
-	outcomes span
-	breaches span
-	open     bool        // what becomes of it is being worked out
-	last     engine.Tick // the last poll in its futures, from its own tick; -1 for none
+	key     []byte
+	futures []byte // see Search.pack; nil until a worker has finished it
+	hash    uint32
+	open    uint8 // the workers that have it on their stack, as bits
+	cut     bool  // the search stopped in it, so futures has only some of its members
 }
 
-// none is no state.
-const none int32 = -1
-
-// state finds the state at a fork, or works out what becomes of it; none if that cannot be. It leaves the state's values, as
-// the caller knows them, on s.values, and on s.moved who has which place in it.
-func (s *Search) state(f walk.Fork) int32 {
-	if s.apart {
-		s.buf = s.m.Snapshot(s.buf[:0], f.Tick, s.bound)
-	} else {
-		s.buf = s.m.Canonical(s.buf[:0], f.Tick, s.bound)
-	}
-	s.buf = s.mon.save(s.buf, s.m)
-	s.values = s.m.Slots(s.values)
-	unmoved := len(s.moved)
-	s.moved = s.m.Moved(s.moved)
-	at, known := s.find(s.buf)
-	if known {
-		n := s.table[at] - 1
-		if s.nodes[n].open {
-			s.err = errBeyond
-		}
-		return n
-	}
-	if s.known {
-		return none
-	}
-	// A search that goes on works one more state out whatever the limit: on its way there it meets all that is known already.
-	full := len(s.nodes) >= s.limit && len(s.nodes)-s.depth > s.resumed
-	if full || s.outcomes.n >= MaxOutcomes || s.depth >= s.deepest {
-		s.err = ErrLimit
-	} else if err := s.stop(); err != nil {
-		s.err = err
-	}
-	if s.err != nil {
-		return none
-	}
-	n := s.add(at)
-	if len(s.nodes)%seenEvery == 0 {
-		if s.seen != nil {
-			s.seen.Add(seenEvery)
-		}
-		if s.keep != nil {
-			s.keep()
-		}
-	}
-	for len(s.gather) <= s.depth {
-		s.gather = append(s.gather, &futures{})
-	}
-	into := s.gather[s.depth]
-	*into = futures{tick: f.Tick, last: -1, outcomes: into.outcomes[:0], breaches: into.breaches[:0]}
-	s.depth++
-	if len(s.moved) > unmoved {
-		s.load(n, f.Tick)
-		f = s.m.Look()
-	} else {
-		// For the first branch the machine goes on as it is; the state's values get the names that its futures use.
-		s.m.Adopt()
-		s.mon.begin(s.rec)
-	}
-	s.branch(into, n, f)
-	if s.err != nil {
-		if !s.stopped() {
-			return none
-		}
-		s.cut = append(s.cut, n)
-	}
-	s.depth--
-	nd := &s.nodes[n]
-	nd.outcomes, nd.breaches = s.outcomes.put(into.outcomes), s.breaches.put(into.breaches)
-	nd.last, nd.open = into.last, false
-	return n
+// table is the set of states that all workers of a search share.
+type table struct {
+	seed   maphash.Seed
+	shards [shards]shard
+	stores [maxWorkers]store
+	states atomic.Int64
+	finals sharedFinals
 }
 
-// load brings the machine into a known state.
-func (s *Search) load(n int32, now engine.Tick) {
-	s.restore(s.keys.get(s.nodes[n].key), now)
+const (
+	shards     = 32
+	firstSlots = 64 // of a shard; they double when half of them are taken
+	cacheLine  = 64
+)
+
+type shard struct {
+	sync.Mutex
+	slots []*node // open addressing
+	n     int
+	_     [cacheLine]byte
 }
 
-func (s *Search) restore(key []byte, now engine.Tick) {
-	rest := s.m.Restore(key, now, s.bound)
-	if !s.bound {
-		s.m.SetHorizon(engine.MaxTick)
+// store is the memory of one worker's nodes.
+type store struct {
+	nodes    arena[node]
+	bytes    arena[byte]
+	keyBytes int
+	packed   atomic.Int64 // bytes of futures
+	_        [cacheLine]byte
+}
+
+func (t *table) reset() {
+	for i := range t.shards {
+		s := &t.shards[i]
+		if len(s.slots) == 0 || len(s.slots) > max(firstSlots, 8*s.n) {
+			s.slots = make([]*node, firstSlots)
+		} else if s.n > 0 {
+			clear(s.slots)
+		}
+		s.n = 0
 	}
-	s.mon.load(rest, s.rec)
+	own := &t.stores[0]
+	own.nodes.reset()
+	own.bytes.reset()
+	own.keyBytes = 0
+	own.packed.Store(0)
+	clear(t.stores[1:])
+	t.states.Store(0)
+	t.finals.reset()
 }
 
-// find looks a key up in the table; if it is not there, the place is where it belongs.
-func (s *Search) find(key []byte) (at int, known bool) {
-	mask := len(s.table) - 1
-	at = int(maphash.Bytes(s.seed, key)) & mask
-	for ; s.table[at] != 0; at = (at + 1) & mask {
-		nd := &s.nodes[s.table[at]-1]
-		if string(s.keys.get(nd.key)) == string(key) {
-			return at, true
+// enter looks a key up. Unless it has futures, the node is opened for a worker, and first added if there is room; else it is nil. cycle
+// says that the worker has it open already.
+func (t *table) enter(worker int, key []byte, room bool) (n *node, futures []byte, cycle bool) {
+	hash := uint32(maphash.Bytes(t.seed, key))
+	s := &t.shards[hash%shards]
+	s.Lock()
+	defer s.Unlock()
+	slot := s.find(hash, key)
+	switch n = *slot; {
+	case n != nil && (n.futures != nil || n.open&(1<<worker) != 0):
+		return n, n.futures, n.futures == nil
+	case !room:
+		return nil, nil, false
+	case n == nil:
+		own := &t.stores[worker]
+		n = &own.nodes.put(node{key: own.bytes.put(key...), hash: hash})[0]
+		own.keyBytes += len(key)
+		t.states.Add(1)
+		*slot = n
+		if s.n++; 2*s.n > len(s.slots) {
+			s.grow()
 		}
 	}
-	return at, false
+	n.open |= 1 << worker
+	return n, nil, false
 }
 
-// add makes a node of the key in s.buf.
-func (s *Search) add(at int) int32 {
-	s.nodes = append(s.nodes, node{key: s.keys.put(s.buf), open: true})
-	s.table[at] = int32(len(s.nodes))
-	if len(s.nodes)*2 > len(s.table) {
-		s.table = make([]int32, 2*len(s.table))
-		mask := len(s.table) - 1
-		for i := range s.nodes {
-			nd := &s.nodes[i]
-			at := int(maphash.Bytes(s.seed, s.keys.get(nd.key))) & mask
-			for s.table[at] != 0 {
-				at = (at + 1) & mask
+// finish stores a node's futures unless another worker was faster, and returns those that it has.
+func (t *table) finish(worker int, n *node, futures []byte, cut bool) []byte {
+	s := &t.shards[n.hash%shards]
+	s.Lock()
+	defer s.Unlock()
+	if own := &t.stores[worker]; n.futures == nil {
+		n.futures, n.cut = own.bytes.put(futures...), cut
+		own.packed.Add(int64(len(futures)))
+	}
+	return n.futures
+}
+
+func (s *shard) find(hash uint32, key []byte) **node {
+	for at := hash / shards; ; at++ {
+		slot := &s.slots[int(at)&(len(s.slots)-1)]
+		if n := *slot; n == nil || n.hash == hash && bytes.Equal(n.key, key) {
+			return slot
+		}
+	}
+}
+
+func (s *shard) grow() {
+	old := s.slots
+	s.slots = make([]*node, 2*len(old))
+	for _, n := range old {
+		if n != nil {
+			*s.find(n.hash, n.key) = n
+		}
+	}
+}
+
+func (t *table) packed() (size int64) {
+	for i := range t.stores {
+		size += t.stores[i].packed.Load()
+	}
+	return size
+}
+
+// finished returns the nodes that have all their futures, oldest first for each worker. No worker may change the table meanwhile.
+func (t *table) finished() iter.Seq[*node] {
+	return func(yield func(*node) bool) {
+		for i := range t.stores {
+			for _, block := range t.stores[i].nodes.blocks {
+				for k := range block {
+					if n := &block[k]; n.futures != nil && !n.cut && !yield(n) {
+						return
+					}
+				}
 			}
-			s.table[at] = int32(i + 1)
 		}
 	}
-	return int32(len(s.nodes) - 1)
+}
+
+// freeze makes the other workers wait until thaw is called.
+func (t *table) freeze() (thaw func()) {
+	for i := range t.shards {
+		t.shards[i].Lock()
+	}
+	t.finals.Lock()
+	return func() {
+		t.finals.Unlock()
+		for i := range t.shards {
+			t.shards[i].Unlock()
+		}
+	}
 }

@@ -157,13 +157,7 @@ func TestSearchAgreesWithWalking(t *testing.T) {
 
 func TestSearchOfSeveralLocksAgreesWithWalking(t *testing.T) {
 	t.Parallel()
-	agrees(t, func(seed uint64) *engine.Program {
-		p := familyWith(seed, randprog.Locks)
-		for i := range p.Steps {
-			p.Steps[i].Watchdog = 0 // such families are walked
-		}
-		return p
-	}, seeds(effort.Of(1000)))
+	agrees(t, with(randprog.Locks), seeds(effort.Of(1000)))
 }
 
 // agrees compares the search's answers about random families with those of walking every member.
@@ -240,7 +234,7 @@ func agrees(t *testing.T, family func(seed uint64) *engine.Program, seeds []uint
 		t.Errorf("%d of %d families were too large to walk", skipped, families)
 	}
 	for l := range audit.NumLaws {
-		if families >= 250 && seen[l] == 0 && l != audit.Unfair { // fewer can lack a rare law; what asks for that one is walked
+		if families >= 250 && seen[l] == 0 && l != audit.Unfair { // fewer can lack a rare law, and only queues ask for that one
 			t.Errorf("no family breaks %v", l)
 		}
 	}

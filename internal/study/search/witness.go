@@ -1,13 +1,16 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"math"
 	"slices"
 
 	"dlock/audit"
+	"dlock/engine"
 	"dlock/engine/walk"
+	"dlock/internal/sim/walkhook"
 )
 
 // Member is one schedule of a family, as the choices that lead to it.
@@ -18,47 +21,56 @@ type Member struct {
 
 // Smallest gives the smallest member that breaks a law; Run must have found one.
 func (s *Search) Smallest(l audit.Law) (Member, error) {
-	d := s.descent()
-	return d.down(func(f *futures) (Cost, bool) {
-		if d.broken.Has(l) {
-			return f.least()
+	i := slices.IndexFunc(s.root.breaches, func(b breach) bool { return b.law == l })
+	if i < 0 {
+		return Member{}, errLost
+	}
+	d := s.descent(s.root.breaches[i].cost)
+	return d.down(func(f *futures, tick engine.Tick) bool {
+		if d.broken.Has(l) && d.first[l] == d.goal.Harm {
+			return len(f.costing(d.goal)) > 0
 		}
-		for _, b := range f.breaches {
-			if b.law == l {
-				return b.cost, true
-			}
-		}
-		return Cost{}, false
+		return slices.ContainsFunc(f.breaches, func(b breach) bool {
+			b.cost.Harm = b.cost.Harm.Plus(tick)
+			return b == breach{l, d.goal}
+		})
 	})
 }
 
 // Class gives the smallest member of an outcome class of the result.
 func (s *Search) Class(c Class) (Member, error) {
-	d := s.descent()
-	return d.down(func(f *futures) (Cost, bool) {
-		least, found := Cost{}, false
-		for i := range f.outcomes {
-			o := &f.outcomes[i]
-			if o.broken|d.broken != c.Broken || s.finalText(d.s.ends.each(o.final, d.rebase)) != c.Final {
-				continue
-			}
-			if cost := (Cost{Away: o.away, Events: o.events}); !found || cost.Compare(least) < 0 {
-				least, found = cost, true
-			}
-		}
-		return least, found
+	i, found := slices.BinarySearchFunc(s.classes, c, byOutcome)
+	if !found {
+		return Member{}, errLost
+	}
+	d := s.descent(s.classes[i].Cost)
+	return d.down(func(f *futures, _ engine.Tick) bool {
+		return slices.ContainsFunc(f.costing(d.goal), func(o outcome) bool {
+			return o.broken|d.broken == c.Broken && s.finalText(s.ends.each(o.final, d.rebase)) == c.Final
+		})
 	})
 }
 
+func byCost(a, b outcome) int {
+	return cmp.Or(cmp.Compare(a.away, b.away), cmp.Compare(a.events, b.events))
+}
+
+// costing returns the outcomes of a cost, whatever its harm. They must be sorted by cost.
+func (f *futures) costing(c Cost) []outcome {
+	lo, _ := slices.BinarySearchFunc(f.outcomes, outcome{away: c.Away, events: c.Events}, byCost)
+	hi, _ := slices.BinarySearchFunc(f.outcomes, outcome{away: c.Away, events: c.Events + 1}, byCost)
+	return f.outcomes[lo:hi]
+}
+
 // least is the cost of the smallest of all futures.
-func (f *futures) least() (Cost, bool) {
+func (f *futures) least() Cost {
 	o := outcome{away: math.MaxInt32}
 	for i := range f.outcomes {
 		if f.outcomes[i].smaller(&o) {
 			o = f.outcomes[i]
 		}
 	}
-	return Cost{Away: o.away, Events: o.events}, len(f.outcomes) > 0
+	return Cost{Away: o.away, Events: o.events}
 }
 
 var errLost = errors.New("no future of a state is what was looked for")
@@ -68,9 +80,10 @@ var errLost = errors.New("no future of a state is what was looked for")
 // that was stopped it moves clients as the search did: of a state that was left on the way it is not known what would have come
 // of it with clients in other places.
 type descent struct {
-	s       *Search
-	member  Member
-	broken  Laws
+	s      *Search
+	member Member
+	verdict
+	goal    Cost    // of the rest of the member; Harm counts from the start
 	state   []byte  // the last one
 	values  []int32 // its values, in terms of the start
 	who     []int32 // by place: the client that has it; nil while nobody was moved
@@ -81,55 +94,85 @@ type descent struct {
 // because an interrupted search still shows witnesses.
 func (s *Search) CancelWitnesses(ctx context.Context) { s.stopWitness = ctx.Err }
 
-func (s *Search) descent() *descent {
-	s.start()
-	return &descent{s: s, member: Member{Holes: make([]int32, len(s.p.Holes))}}
+func (s *Search) descent(goal Cost) *descent {
+	if s.start(); s.probes == nil {
+		s.probes, s.probed = map[string]probe{}, 0
+	}
+	return &descent{s: s, goal: goal, member: Member{Holes: make([]int32, len(s.p.Holes))}}
 }
 
-// down takes the branch of least cost, of equal ones the first, at each choice until the end. What a branch costs is for the
-// caller to find in what becomes of it.
-func (d *descent) down(cost func(*futures) (Cost, bool)) (Member, error) {
+// down takes, at each choice, the first branch that leads to the goal. fits says so of a branch's futures from a tick on.
+func (d *descent) down(fits func(*futures, engine.Tick) bool) (Member, error) {
 	s := d.s
 	limit := s.limit
 	s.limit, s.stop = math.MaxInt32, func() error { return nil } // what is looked for was found within the limit
 	defer func() { s.limit = limit }()
+	defer s.mon.laws.Reduce(walkhook.ReduceAll)
 	for {
 		f := d.run()
 		if s.err != nil || f.Kind == walk.ForkDone {
 			return d.member, s.err
 		}
 		d.keep(f)
-		least, best := Cost{}, path(-1)
-		if s.known {
-			// Branches that were not taken any more may lead to what is known, and cost less: that was not counted.
-			at, _ := s.find(d.state)
-			nd := &s.nodes[s.table[at]-1]
-			least, _ = cost(&futures{outcomes: s.outcomes.get(nd.outcomes), breaches: s.breaches.get(nd.breaches)})
+		branch, err := d.choose(f, fits)
+		if err != nil {
+			return Member{}, err
 		}
-		for branch := d.first(f); branch >= 0; {
-			if err := s.stopWitness(); err != nil {
-				return Member{}, err
-			}
-			far, next := d.take(f, branch, false)
-			d.futures = futures{tick: f.Tick, last: -1, outcomes: d.futures.outcomes[:0], breaches: d.futures.breaches[:0]}
-			s.walk(&d.futures, far)
-			if s.known {
-				s.err = nil // what was not decided is no fault
-			}
-			if s.err != nil {
-				return Member{}, s.err
-			}
-			switch c, found := cost(&d.futures); {
-			case !found || best >= 0 && c.Compare(least) >= 0:
-			case !s.known || c == least:
-				least, best = c, branch
-			}
-			branch = next
+		far, _ := d.take(f, branch, true)
+		d.goal.Away -= far
+	}
+}
+
+func (d *descent) choose(f walk.Fork, fits func(*futures, engine.Tick) bool) (path, error) {
+	s := d.s
+	for branch := firstBranch(f); ; {
+		if err := s.stopWitness(); err != nil {
+			return 0, err
 		}
-		if best < 0 {
-			return Member{}, errLost
+		p := d.probe(f, branch)
+		if p.next < 0 || s.err != nil || fits(&p.futures, f.Tick) {
+			return branch, s.err
 		}
-		d.take(f, best, true)
+		branch = p.next
+	}
+}
+
+// probe is what becomes of a branch of a state. The last branch is taken untried, so it has no futures.
+type probe struct {
+	futures futures // sorted by cost; its counts are not valid
+	next    path
+}
+
+// maxProbed is how many outcomes the remembered probes may have.
+const maxProbed = 1 << 20
+
+// probe tries a branch of the last state. The witnesses of a search share most of their states, so it remembers the result.
+func (d *descent) probe(f walk.Fork, branch path) probe {
+	s, key := d.s, appendNumbers(d.state, int64(branch))
+	p, known := s.probes[string(key)]
+	if known {
+		return p
+	}
+	var far int32
+	if far, p.next = d.take(f, branch, false); p.next >= 0 {
+		d.futures.reset(f.Tick)
+		s.mon.laws.Reduce(walkhook.ReduceAll)
+		if s.walk(&d.futures, far); s.known {
+			s.err = nil // what was not decided is no fault
+		}
+		p.futures = futures{outcomes: slices.Clone(d.futures.outcomes), breaches: slices.Clone(d.futures.breaches)}
+		slices.SortFunc(p.futures.outcomes, byCost)
+	}
+	if s.probed += 1 + len(p.futures.outcomes); s.probed <= maxProbed {
+		s.probes[string(key)] = p
+	}
+	return p
+}
+
+// inLineOrder keeps the reduction from reordering work. A stopped search knows only the states of the reduced order.
+func (d *descent) inLineOrder() {
+	if !d.s.known {
+		d.s.mon.laws.Reduce(walkhook.ReduceFirst)
 	}
 }
 
@@ -137,11 +180,11 @@ func (d *descent) down(cost func(*futures) (Cost, bool)) (Member, error) {
 func (d *descent) keep(f walk.Fork) {
 	s := d.s
 	if !s.known {
-		d.state = s.mon.save(s.m.Snapshot(d.state[:0], f.Tick, s.bound), s.m)
+		d.state = s.m.Snapshot(d.state[:0], f.Tick, s.bound)
 		d.keepValues()
 		return
 	}
-	d.state = s.mon.save(s.m.Canonical(d.state[:0], f.Tick, s.bound), s.m)
+	d.state = s.m.Canonical(d.state[:0], f.Tick, s.bound)
 	d.keepValues()
 	moved := s.m.Moved(nil)
 	if moved == nil {
@@ -167,26 +210,17 @@ func (d *descent) keepValues() {
 
 // run does the work that leaves no choice, and gives the fork that it comes to.
 func (d *descent) run() walk.Fork {
-	s := d.s
-	for steps := 0; ; steps++ {
-		d.broken |= s.mon.look(s.m, s.rec)
-		f := s.m.Look()
-		if f.Kind == walk.ForkDone {
-			d.broken |= s.mon.end(s.m, s.p)
-			return f
-		}
-		s.mon.wait(s.m, s.p, f.Tick)
-		forced := f.Kind == walk.ForkStep || f.Kind == walk.ForkHole && f.N == 1
-		if !forced || steps == stretch {
-			return f
-		}
-		d.note(f, 0)
-		s.m.Take(f, 0)
+	d.inLineOrder()
+	f, way := d.s.run(d.record), &d.s.mon.verdict
+	for l := range audit.NumLaws {
+		d.note(l, way.broken.Has(l), way.first[l])
 	}
+	d.goal.Events -= way.events
+	return f
 }
 
-// first is the first branch of a fork: of one of holes, where a branch decides all that are open in its tick, the empty path.
-func (d *descent) first(f walk.Fork) path {
+// firstBranch is the first branch of a fork: of one of holes, where a branch decides all that are open in its tick, the empty path.
+func firstBranch(f walk.Fork) path {
 	if f.Kind == walk.ForkHole && f.N > 1 {
 		return onePath
 	}
@@ -197,11 +231,12 @@ func (d *descent) first(f walk.Fork) path {
 // if it is the last.
 func (d *descent) take(f walk.Fork, branch path, note bool) (far int32, next path) {
 	s := d.s
+	d.inLineOrder()
 	s.restore(d.state, f.Tick)
-	g := s.m.Look()
+	g := s.lookAgain(f)
 	if f.Kind != walk.ForkHole || f.N == 1 {
 		if note {
-			d.note(g, int(branch))
+			d.record(g, int(branch))
 		}
 		s.m.Take(g, int(branch))
 		if branch++; int(branch) == f.N {
@@ -211,7 +246,7 @@ func (d *descent) take(f walk.Fork, branch path, note bool) (far int32, next pat
 	}
 	var noted func(walk.Fork, int)
 	if note {
-		noted = d.note
+		noted = d.record
 	}
 	far, branch = s.follow(g, branch, noted)
 	if next = branch.next(); next == onePath {
@@ -220,7 +255,7 @@ func (d *descent) take(f walk.Fork, branch path, note bool) (far int32, next pat
 	return far, next
 }
 
-func (d *descent) note(f walk.Fork, branch int) {
+func (d *descent) record(f walk.Fork, branch int) {
 	hole, line := f.Hole, int32(0)
 	if f.Kind != walk.ForkHole {
 		line = d.s.m.NextLine(branch)

@@ -27,7 +27,7 @@ const (
 	NoReacts                      // takes away: blocks and conditions, so that no step depends on an outcome
 	Locks                         // several locks and resources, and acquires that take more than one; not in All
 	Effects                       // work that cannot be taken back, in the place of some writes; not in All
-	Sessions                      // locks that live as long as a session; not in All, since no search merges their states
+	Sessions                      // locks that live as long as a session; not in All
 	Shares                        // locks with permits, and locks that are shared; not in All
 	Queues                        // locks with a queue, and clients that wait there; not in All
 	Policies                      // deadlines, counted re-entry and the other settings of profiles; not in All
