@@ -125,7 +125,7 @@ func (w *World) arrive(id, sv int32, heard Tick, saw int32) {
 	}
 	switch o.Verb {
 	case Acquire:
-		a = w.vote(id, part, saw)
+		w.vote(id, part, saw, &a)
 		if s.Held && w.observed(o.Lock) {
 			a.Shows = s.Edition + 1
 		}
@@ -148,11 +148,11 @@ func (w *World) arrive(id, sv int32, heard Tick, saw int32) {
 		a.Reply = int32(len(w.rec.Replies))
 		w.rec.Replies = append(w.rec.Replies, Reply{Ask: o.Index, Server: sv, Outcome: outcomeOf(o.Verb, a.Yes, a.Taken), Applied: w.Now, Heard: Forever})
 	}
-	w.answer(id, sv, a, heard)
+	w.answer(id, sv, &a, heard)
 }
 
 // answer sends what a server said, which is heard at the given tick as in arrive.
-func (w *World) answer(id, sv int32, a Answer, heard Tick) {
+func (w *World) answer(id, sv int32, a *Answer, heard Tick) {
 	o := &w.Ops[id]
 	if heard != Forever && w.isCut(o.Client, sv) {
 		heard = Forever
@@ -169,10 +169,10 @@ func (w *World) answer(id, sv int32, a Answer, heard Tick) {
 		return
 	}
 	if heard <= w.Now.Tick && !w.absent(o.Client) && !w.forgotten(o) {
-		w.hearServer(id, &a)
+		w.hearServer(id, a)
 		return
 	}
-	w.Answers = append(w.Answers, a)
+	w.Answers = append(w.Answers, *a)
 	w.Push(Item{Tick: max(heard, w.Now.Tick), Line: o.Line, Server: sv, Client: o.Client, Kind: ItemReply, Of: id, Arg: int32(len(w.Answers) - 1)})
 }
 

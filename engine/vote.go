@@ -2,17 +2,21 @@ package engine
 
 import "slices"
 
-// vote is a server's answer to an acquire, by what it has in the place that the acquire is about.
-func (w *World) vote(id, sv, saw int32) Answer {
+// vote fills in a server's answer to an acquire, by what it has in the place that the acquire is about. Answer and vote are written in
+// place, because copying them was a tenth of a sweep's time.
+func (w *World) vote(id, sv, saw int32, a *Answer) {
 	o := &w.Ops[id]
 	s := &w.Servers[sv]
 	set := w.p.SettingsOf(o.Lock)
-	n := w.AddVote(o, Vote{Server: w.firstPlace(sv), Holder: None, Lease: None, Applied: w.Now, Heard: Forever})
+	n := int32(len(w.rec.Votes))
+	w.rec.Votes = append(w.rec.Votes, Vote{})
 	v := &w.rec.Votes[n]
+	v.Attempt, v.Before, v.Server, v.Holder, v.Lease, v.Applied, v.Heard = o.Attempt, o.Last, w.firstPlace(sv), None, None, w.Now, Forever
+	o.Last, a.Vote = n, n
 	switch {
 	case o.Session != 0 && !w.alive(o.Session, sv):
-		v.Stray = true
-		return Answer{Vote: n, Gone: true}
+		v.Stray, a.Gone = true, true
+		return
 	case set.Reentrant && w.covers(s, o):
 		w.moveLease(sv, o)
 		s.Voters |= 1 << o.Client
@@ -31,7 +35,7 @@ func (w *World) vote(id, sv, saw int32) Answer {
 			if reader := &w.Servers[other]; !w.over(reader, o.SentClock, o.TTL, 0) {
 				v.Holder = w.rec.Leases[reader.Lease].Client
 			}
-			return Answer{Vote: n}
+			return
 		}
 		w.upgrade(id, sv)
 		v.Kind, v.Token, v.Lease = VoteYes, w.rec.Leases[s.Lease].Token, s.Lease
@@ -40,10 +44,10 @@ func (w *World) vote(id, sv, saw int32) Answer {
 		if !w.over(s, o.SentClock, o.TTL, 0) && !w.outwaited(o, sv, saw, 0) {
 			v.Holder = w.rec.Leases[s.Lease].Client
 		}
-		return Answer{Vote: n}
+		return
 	case w.someoneWaits(o.Lock) && !o.Wait:
 		v.Kind, v.Queue = VoteNo, true
-		return Answer{Vote: n}
+		return
 	default:
 		w.openLease(id, sv)
 		v.Kind, v.Token, v.Lease = VoteYes, w.rec.Leases[s.Lease].Token, s.Lease
@@ -59,7 +63,7 @@ func (w *World) vote(id, sv, saw int32) Answer {
 			w.numberLease(v.Lease, o.Number)
 		}
 	}
-	return Answer{Yes: true, Token: v.Token, Vote: n}
+	a.Yes, a.Token = true, v.Token
 }
 
 // AddVote records a vote of an acquire and gives its place.
@@ -239,7 +243,7 @@ func (w *World) numberLease(lease int32, token int64) {
 // whose answers are still under way are given back when they are heard.
 func (w *World) handBack(o *Op) {
 	mode := w.p.SettingsOf(o.Lock).Handback
-	if mode == HandbackOff {
+	if mode == HandbackOff || o.Cast == 0 {
 		return
 	}
 	var room someVotes

@@ -281,7 +281,8 @@ func (w *World) takeTurn(id int32) bool {
 		if w.Servers[sv].Next > 0 {
 			part = w.place(&w.Ops[id], sv)
 		}
-		a := w.vote(id, part, 0)
+		var a Answer
+		w.vote(id, part, 0, &a)
 		heard := w.Now.Tick
 		if !w.Ops[id].Looks {
 			_, heard = w.route(w.Ops[id].Step, sv)
@@ -289,7 +290,7 @@ func (w *World) takeTurn(id int32) bool {
 		if heard != Forever {
 			w.Ops[id].Out++
 		}
-		w.answer(id, sv, a, heard)
+		w.answer(id, sv, &a, heard)
 	}
 	w.decide(id)
 	return true
