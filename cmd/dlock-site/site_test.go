@@ -19,7 +19,7 @@ import (
 const (
 	maxCore = 2_090_000 // packed, as it goes over the wire; it misses its budget of 1.9 MB (docs/performance.md)
 	maxPage = 700_000   // before the server packs it
-	maxFile = 2_860_000 // the page as one file
+	maxFile = 2_810_000 // the page as one file
 )
 
 // TestSite builds the site, holds it to its size and lets a browser do with it what people do.

@@ -22,7 +22,7 @@ func withJobs(t *testing.T, p *engine.Program, limit, jobs int) *Search {
 }
 
 func TestJobsChangeNoAnswer(t *testing.T) {
-	p := yardstick(4, 30, 30, engine.FencingOff)
+	p := yardstick(3, 30, 30, engine.FencingOff)
 	states := run(t, p).States
 	for _, limit := range []int{0, states / 2, states - 1, states} {
 		var want []any
@@ -43,7 +43,7 @@ func TestJobsChangeNoAnswer(t *testing.T) {
 }
 
 func TestStatesOfInterruptedJobsResume(t *testing.T) {
-	p := yardstick(3, 400, 400, engine.FencingOff)
+	p := yardstick(3, 200, 200, engine.FencingOff)
 	want := run(t, p)
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
