@@ -371,14 +371,14 @@ func FuzzParse(f *testing.F) {
 		if script == nil {
 			t.Fatal("no script")
 		}
-		line := 0
+		line, size := 0, len(Normalise(src))
 		for _, d := range ds {
 			s, e := d.Span.Start, d.Span.End
 			if s.Line <= line {
 				t.Fatalf("two diagnostics for line %d, or out of order: %v", s.Line, ds)
 			}
 			line = s.Line
-			if s.Offset < 0 || e.Offset < s.Offset || e.Offset > len(Normalise(src)) || e.Line != s.Line || e.Col < s.Col || s.Col < 1 {
+			if s.Offset < 0 || e.Offset < s.Offset || e.Offset > size || e.Line != s.Line || e.Col < s.Col || s.Col < 1 {
 				t.Fatalf("odd span: %+v", d)
 			}
 			if _, ok := CodePageOf(d.Code); !ok || d.Summary == "" {
