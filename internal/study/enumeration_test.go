@@ -80,6 +80,15 @@ explore "x" {
   ties any
   expect double-belief in 1
 }`,
+		"a look that a pause puts off past the end of the wait asks no more": `
+waiting queue
+at 0 A acquire ttl 2 wait until 6 every 4 reply lost {
+  +1 write "granted"
+}
+at any 1..2 A pause for 9
+explore "x" {
+  expect final "" in 2
+}`,
 		"the lock-delay after its own lease restarts a dead waiter's grace": `
 waiting queue
 reentrant on
