@@ -6,9 +6,9 @@ import (
 	"dlock/internal/testutil/effort"
 )
 
-// A family with a word that no snapshot knows is walked, and says the same with --brute.
-func TestFamiliesThatAreWalked(t *testing.T) {
-	effort.Slow(t, "it walks every member of each family twice")
+// Of these families only the one with its own quorum is enumerated. All give the same result as --brute.
+func TestMergedAndEnumeratedFamiliesAgreeWithBrute(t *testing.T) {
+	effort.Slow(t, "it enumerates every member of each family")
 	for name, lines := range map[string]string{
 		"a block for taken":   "at any 5..9 A release when taken {\n+0 write \"taken\"\n}\n",
 		"a quorum of its own": "at any 5..9 C acquire ttl 3 quorum any 1..2\n",
@@ -30,8 +30,8 @@ func TestFamiliesThatAreWalked(t *testing.T) {
 			t.Fatal(err)
 		}
 		a, b := one.Items[0].Explore, two.Items[0].Explore
-		if !a.Walked || a.Members.Cmp(b.Members) != 0 || len(a.Classes) != len(b.Classes) || len(a.Classes) < 2 {
-			t.Errorf("%s: %v members in %d classes, walked: %v; by force %v in %d", name, a.Members, len(a.Classes), a.Walked, b.Members, len(b.Classes))
+		if a.Walked != (name == "a quorum of its own") || a.Members.Cmp(b.Members) != 0 || len(a.Classes) != len(b.Classes) || len(a.Classes) < 2 {
+			t.Fatalf("%s: %v members in %d classes, walked: %v; by force %v in %d", name, a.Members, len(a.Classes), a.Walked, b.Members, len(b.Classes))
 		}
 		for i := range a.Classes {
 			if a.Classes[i].Members.Cmp(b.Classes[i].Members) != 0 || a.Classes[i].Final != b.Classes[i].Final {
