@@ -84,10 +84,16 @@ func judge(before, number, after string) Verdict {
 		return Doubtful
 	case strings.HasSuffix(before, ",") && previous < value(head): // 1,2,500
 		return List
-	case value(groups[1]) > steepest*value(head):
+	case !usualNeighbours(value(head), value(groups[1])):
 		return Doubtful
 	}
 	return List
+}
+
+// usualNeighbours reports whether b, which has three digits, often follows a in a list. 90,500 is more often one number.
+func usualNeighbours(a, b int) bool {
+	const threeDigits = 100
+	return b <= steepest*a && (a >= threeDigits || b == threeDigits || b%a == 0)
 }
 
 // lastValue returns the number that ends s, unless it is only part of a name or a formula.
