@@ -61,6 +61,19 @@ func TestDocumentsLinkToWhatIsThere(t *testing.T) {
 	}
 }
 
+// A row that has strayed from its table renders as plain text.
+func TestTableRowsHaveAHeader(t *testing.T) {
+	root := filepath.Join("..", "..")
+	for _, page := range documents(t, root) {
+		lines := strings.Split("\n"+prose(t, filepath.Join(root, page))+"\n", "\n")
+		for i, line := range lines {
+			if strings.HasPrefix(line, "|") && !strings.HasPrefix(lines[i-1], "|") && !strings.HasPrefix(lines[i+1], "|-") {
+				t.Errorf("%s: outside a table: %s", page, line)
+			}
+		}
+	}
+}
+
 // prose is a page without its fenced blocks.
 func prose(t *testing.T, path string) string {
 	t.Helper()
