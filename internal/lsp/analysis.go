@@ -106,8 +106,7 @@ func hint(list []outcome) string {
 	}
 	parts := make([]string, len(list))
 	for i, o := range list {
-		word, _, _ := strings.Cut(o.short, ",")
-		parts[i] = o.run + ": " + word
+		parts[i] = o.run + ": " + o.words[0]
 	}
 	return "→ " + strings.Join(parts, ", ")
 }

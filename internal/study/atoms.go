@@ -3,7 +3,6 @@ package study
 import (
 	"math"
 	"slices"
-	"strings"
 )
 
 // atom is a comparison that is right in all cells of one kind, with the set of those of the other kind in which it is right too.
@@ -119,7 +118,7 @@ func (p *proposer) atoms(of []difference, said []bool, whole bool) []atom {
 
 // own lists the smallest few values that a difference has in cells of one kind only.
 func (p *proposer) own(d difference, said []bool, kind bool) []int64 {
-	if strings.HasPrefix(d.right, "max(") {
+	if d.ofMax {
 		return nil // few borders look like that
 	}
 	var mine, others []int64

@@ -20,6 +20,7 @@ type difference struct {
 	left, right string // right is "" if nothing does
 	at          func(cell int) int64
 	millis      bool
+	ofMax       bool // right is the larger of two terms
 }
 
 // readTerms computes the numeric axes and the lets of all cells.
@@ -91,18 +92,18 @@ func (p *proposer) candidates(said []bool, take func(text string) bool) {
 				continue
 			}
 			b := &p.terms[j]
-			pairs = append(pairs, difference{a.text, b.text, func(c int) int64 { return a.n[c] - b.n[c] }, a.millis})
+			pairs = append(pairs, difference{a.text, b.text, func(c int) int64 { return a.n[c] - b.n[c] }, a.millis, false})
 			if i < j && j < p.axes {
 				sums = append(sums, difference{left: a.text + " + " + b.text, millis: a.millis, at: func(c int) int64 { return a.n[c] + b.n[c] }})
 			}
 			for k := j + 1; k < len(p.terms); k++ {
 				if d := &p.terms[k]; k != i && d.millis == a.millis {
-					tops = append(tops, difference{a.text, "max(" + b.text + ", " + d.text + ")", func(c int) int64 { return a.n[c] - max(b.n[c], d.n[c]) }, a.millis})
+					tops = append(tops, difference{a.text, "max(" + b.text + ", " + d.text + ")", func(c int) int64 { return a.n[c] - max(b.n[c], d.n[c]) }, a.millis, true})
 				}
 			}
 			if j < p.axes {
 				for _, n := range own {
-					cuts = append(cuts, difference{a.text, fmt.Sprintf("max(%s, %s)", b.text, duration.Format(n, a.millis)), func(c int) int64 { return a.n[c] - max(b.n[c], n) }, a.millis})
+					cuts = append(cuts, difference{a.text, fmt.Sprintf("max(%s, %s)", b.text, duration.Format(n, a.millis)), func(c int) int64 { return a.n[c] - max(b.n[c], n) }, a.millis, true})
 				}
 			}
 		}

@@ -73,18 +73,14 @@ var conflicting = map[string][]string{
 	dsl.CodeSharedPermits: {"shared", "permits", "judge"},
 	dsl.CodeQuorumRange:   {"quorum", "servers"},
 	dsl.CodeLimit:         {"permits", "servers"},
+	dsl.CodeQueue:         {"waiting", "servers", "tokens"},
 }
 
 // causeOf returns the word of the schedule that leads to a compile error, with its line if it is part of a step.
 func (b *block) causeOf(d *dsl.Diagnostic) replay.Refusal {
 	words, line := conflicting[d.Code], d.Span.Start.Line
-	switch {
-	case d.Code == dsl.CodeServerBeyond: // its summary ends with the server's name
-		return replay.Refusal{Word: d.Summary[strings.LastIndexByte(d.Summary, ' ')+1:], Line: line}
-	case d.Code == dsl.CodeQueue && strings.Contains(d.Summary, "judge"):
-		words = []string{"judge", "waiting"}
-	case d.Code == dsl.CodeQueue:
-		words = []string{"servers", "tokens", "waiting"}
+	if d.Code == dsl.CodeQueue && !b.Program.Settings.JudgesQueue() {
+		words = []string{"judge"}
 	}
 	for _, s := range b.settings() {
 		if s.Span.Start.Line == line && s.Name != profile.Setting {
@@ -118,8 +114,21 @@ func stepWord(s *dsl.Step, code string) string {
 		return "wait"
 	case code == dsl.CodeQuorumRange && s.Quorum != nil:
 		return "quorum"
+	case code == dsl.CodeServerBeyond:
+		return fmt.Sprintf("s%d", highestServer(s))
 	}
 	return string(s.Verb)
+}
+
+func highestServer(s *dsl.Step) (highest int) {
+	ranges := slices.Concat(s.Actor.Servers, s.From, s.On)
+	for _, m := range s.Messages {
+		ranges = append(ranges, m.Servers...)
+	}
+	for _, r := range ranges {
+		highest = max(highest, r.Hi)
+	}
+	return highest
 }
 
 // bodies returns the top level of the file and the block's own body.

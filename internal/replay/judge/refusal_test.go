@@ -21,6 +21,7 @@ func TestRefusalsNameWordAndLine(t *testing.T) {
 		{profile: "postgres", text: "quorum 3", want: "line 3: `quorum`: "},
 		{profile: "postgres", text: "judge caller", want: "line 3: `judge`: "},
 		{profile: "postgres", text: "at 4 s3 crash", refusals: tooMany, want: "line 3: `s3`: "},
+		{profile: "postgres", text: "at 4 C acquire ttl 5 reply lost from s2..s4", refusals: tooMany, want: "line 3: `s4`: "},
 		{profile: "kubernetes", text: "servers 1;waiting queue", want: "line 4: `waiting`: "},
 		{profile: "kubernetes", text: "at 4 C connect ttl 5;at 5 C acquire", want: "line 3: `connect`: "},
 		{profile: "kubernetes", text: "at 4 C acquire ttl 5 shared", want: "line 3: `shared`: "},
