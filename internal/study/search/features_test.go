@@ -85,7 +85,7 @@ func TestSessionsQueuesAndSharesAgreeWithWalking(t *testing.T) {
 		p := with(features)(seed)
 		p.Ties = p.Ties && features&randprog.Sessions == 0 // keepalives have too many orders to walk
 		return p
-	}, seeds(effort.Of(12_000), 14109, 118474, 132543, 137619))
+	}, seeds(effort.Of(12_000), 14109, 118474, 132543, 137619, withEffects+5787))
 }
 
 func TestFeaturesAgreeWithWalking(t *testing.T) {

@@ -7,7 +7,6 @@ import (
 	"context"
 	"errors"
 	"hash/maphash"
-	"slices"
 	"sync/atomic"
 
 	"dlock/engine"
@@ -130,32 +129,6 @@ func (s *Search) Watch(seen *atomic.Int64) { s.seen = seen }
 
 // Keep has the search call a function from time to time, in which SaveStates may be called.
 func (s *Search) Keep(now func()) { s.keep = now }
-
-// lockstep replaces servers that nothing tells apart by one of them: they give the same answers for ever.
-func lockstep(p *engine.Program) *engine.Program {
-	if len(p.ServerIDs) > 0 || splitsMessages(p) {
-		return p
-	}
-	q := *p
-	q.Settings.Servers, q.Settings.Quorum = 1, 1
-	q.Locks = slices.Clone(p.Locks)
-	for i := range q.Locks {
-		q.Locks[i].Settings.Servers, q.Locks[i].Settings.Quorum = 1, 1
-	}
-	return &q
-}
-
-// splitsMessages reports whether the messages of one request may be separate pieces of work, so that the number of servers changes the
-// number of orders. That happens if two requests of one line overlap, and to the answers for a client that has restarted.
-func splitsMessages(p *engine.Program) bool {
-	delayed, split := false, p.Settings.TimeoutPercent > 0 || p.Settings.Deadline != engine.DeadlineOff
-	for i := range p.Steps {
-		s := &p.Steps[i]
-		delayed = delayed || s.Messages.Len() > 0 && !s.Verb.AtResource()
-		split = split || s.Repeats() || s.GiveUp > 0 || s.Wait || s.InSession || s.Verb == engine.ClientRestart
-	}
-	return delayed && split
-}
 
 // Until has the next runs stop, with ErrFound, as soon as a member is decided that breaks one of some laws.
 func (s *Search) Until(laws Laws) { s.until = laws }
