@@ -62,6 +62,7 @@ type app struct {
 	faults   []*study.File   // scripts that have diagnostics, with these; whoever prints JSON takes them
 	refusals []*study.NotRun // those that were reported
 
+	status    *statusLine // nil unless standard error is a terminal
 	attention attention
 	stays     bool // the command goes on until an interrupt, which is then no fault
 
@@ -103,6 +104,13 @@ func newApp(s Streams) *app {
 	a.buffered = bufio.NewWriterSize(a.out, 1<<16)
 	a.outFile, _ = s.Out.(*os.File)
 	a.errFile, _ = s.Err.(*os.File)
+	if isTerminal(a.errFile) {
+		a.status = &statusLine{out: a.errFile, columns: a.width(a.errFile)}
+		a.err.status = a.status
+		if isTerminal(a.outFile) {
+			a.out.status = a.status
+		}
+	}
 	return a
 }
 
@@ -192,6 +200,7 @@ type sink struct {
 	mu     sync.Mutex
 	w      io.Writer
 	err    error
+	status *statusLine // nil unless it shares the screen
 	silent atomic.Bool // the command was left behind, and has nothing more to say
 }
 
@@ -199,6 +208,7 @@ func (s *sink) Write(p []byte) (int, error) {
 	if s.silent.Load() {
 		return len(p), nil
 	}
+	s.status.yield()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.err == nil {

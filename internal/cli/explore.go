@@ -221,11 +221,10 @@ func (a *app) exploreFile(ctx context.Context, s *source, x *exploration) ([]str
 		opts := x.opts
 		opts.Runs = selection.Only(n)
 		opts.Notice, opts.Brief = a.notice, !a.full && x.emit == "" && x.format != "json"
-		opts.Progressing = &study.Progress{}
 		if x.checkpoint != "" {
 			opts.Checkpoint = saver.Offer
 		}
-		stop := a.watch(opts.Progressing)
+		stop := a.watch(&opts)
 		done, err := st.Do(ctx, opts)
 		stop()
 		if err != nil {

@@ -28,9 +28,10 @@ func (a *app) matrixOn(ctx context.Context, args []string, on *realFlags, format
 		}
 	}
 	columns := make([]matrixpage.Adapter, len(judges))
-	bar := a.progress("scripts")
+	bar := a.progress("adapters")
 	defer bar.stop()
 	for i, j := range judges {
+		bar.at(int64(i), int64(len(judges)))
 		c := &columns[i]
 		c.Name, c.Library = j.Name, j.Library
 		if slices.ContainsFunc(judges, func(o *judge.Judge) bool { return o != j && o.Name == j.Name }) {
@@ -41,7 +42,6 @@ func (a *app) matrixOn(ctx context.Context, args []string, on *realFlags, format
 				a.end(statusOf(v))
 			}
 			c.Cells = append(c.Cells, matrixCell(v))
-			bar.at(int64(i*len(found)+len(c.Cells)), int64(len(judges)*len(found)))
 			return true
 		})
 		if err != nil {

@@ -1,32 +1,59 @@
 package cli
 
 import (
+	"fmt"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
 func TestProgress(t *testing.T) {
-	var out strings.Builder
-	p := &progress{out: &sink{w: &out}, what: "cells", next: time.Now().Add(time.Hour)}
-	p.at(1, 4)
-	p.stop()
-	if out.Len() > 0 {
-		t.Errorf("a short command shows %q", &out)
-	}
-	p.next = time.Time{}
-	p.at(1, 4)
-	p.at(2, 4) // too soon after the first to be shown
-	p.stop()
-	p.stop()
-	if want := "\r1 of 4 cells (25 %)\x1b[K\r\x1b[K"; out.String() != want {
-		t.Errorf("got %q, want %q", &out, want)
-	}
-	nowhere := newApp(Streams{Out: &out, Err: &out}).progress("cells")
-	nowhere.next = time.Time{}
-	nowhere.at(1, 4)
-	nowhere.stop()
-	if strings.Count(out.String(), "cells") > 1 {
-		t.Errorf("what is no terminal gets a progress line: %q", &out)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		var screen strings.Builder
+		a := newApp(Streams{Out: &screen, Err: &screen})
+		a.status = &statusLine{out: &screen, columns: 51}
+		a.err.status = a.status
+		after := func(d time.Duration, want string) {
+			t.Helper()
+			time.Sleep(d)
+			synctest.Wait()
+			a.status.mu.Lock()
+			defer a.status.mu.Unlock()
+			if got := screen.String(); !strings.HasSuffix(got, want) || want == "" && got != "" {
+				t.Errorf("got %q, want it to end with %q", got, want)
+			}
+			screen.Reset()
+		}
+		scripts := a.progress("scripts")
+		after(progressAfter/2, "")
+		after(progressAfter/2, "\r1s  running\x1b[K")
+		scripts.at(1, 4)
+		after(2*time.Second, "\r3s  1 of 4 scripts (25 %)\x1b[K")
+
+		cells := a.progress("cells of a file with a long name")
+		cells.at(5, 10)
+		after(progressEvery, "\r3s  1 of 4 scripts (25 %)\x1b[K")
+		after(progressAfter, "\r4s  1 of 4 scripts (25 %)  5 of 10 cells of a file\x1b[K")
+		cells.stop()
+
+		fmt.Fprintln(a.err, "a warning")
+		after(progressAfter/2, "\r\x1b[Ka warning\n")
+		after(progressAfter, "\r6s  1 of 4 scripts (25 %)\x1b[K")
+		scripts.stop()
+		scripts.stop()
+		after(time.Minute, "\r\x1b[K")
+	})
+}
+
+func TestOnlyATerminalShowsProgress(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var out strings.Builder
+		p := newApp(Streams{Out: &out, Err: &out}).progress("cells")
+		p.at(1, 4)
+		time.Sleep(time.Minute)
+		if p.stop(); out.Len() > 0 {
+			t.Errorf("got %q", &out)
+		}
+	})
 }

@@ -84,6 +84,7 @@ func (a *app) openLock(ctx context.Context, dir string, o judge.Options) (*judge
 		return nil, context.Canceled
 	}
 	defer a.attention.release()
+	defer a.task(func(time.Duration) string { return "building and starting " + display.Path(dir) }).stop()
 	j, err := judge.Open(ctx, dir, o)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
@@ -98,8 +99,12 @@ func (a *app) replay(ctx context.Context, j *judge.Judge, plans []*judge.Plan, e
 	}
 	defer a.attention.release()
 	a.flush()
+	bar := a.progress("scripts")
+	defer bar.stop()
+	bar.at(0, int64(len(plans)))
 	return j.Replay(ctx, plans, func(i int, file *study.File, err error) bool {
 		defer a.flush()
+		bar.at(int64(i+1), int64(len(plans)))
 		return each(i, file, err)
 	})
 }

@@ -126,11 +126,9 @@ func (a *app) studyWith(ctx context.Context, s *source, over []compile.Override,
 	if !a.diagnose(s, ds) {
 		return nil, nil //nolint:nilnil // the diagnostics have been shown
 	}
-	bar := a.progress("cells")
-	defer bar.stop()
-	o.Jobs, o.Progress = workers(0), bar.at
+	defer a.watch(&o)()
+	o.Jobs = workers(0)
 	file, err := st.Do(ctx, o)
-	bar.stop()
 	if errors.Is(err, context.Canceled) {
 		return file, cutOff(s, err) // with the blocks that are finished
 	}

@@ -30,6 +30,7 @@ func (a *app) testOne(ctx context.Context, v *scripttest.Result, filter *regexp.
 		}
 	}()
 	if script, ds, text := a.parseTest(v, filter); v.Pending() {
+		defer a.watch(&v.Options)()
 		v.Test(ctx, script, ds, text, mode)
 	}
 }

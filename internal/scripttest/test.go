@@ -61,6 +61,8 @@ type Result struct {
 	Claimed       int          // claims that were judged
 	Unjudged      int          // claims that cannot be observed on a real lock
 	Notes         []string     // about a replay: what was left out, and how it differs from the model
+
+	Options study.Options // set before Test, to follow its progress
 }
 
 func (r *Result) fail(o Outcome, format string, args ...any) {
@@ -106,7 +108,8 @@ func (r *Result) Test(ctx context.Context, script *dsl.Script, ds dsl.Diagnostic
 		return
 	}
 	r.Unit = words.Unit{Millis: script.Millis}.Symbol()
-	options := study.Options{Jobs: 1, Decide: true}
+	options := r.Options
+	options.Jobs, options.Decide = 1, true
 	file, err := st.WithSource(text).Do(ctx, options)
 	if err != nil {
 		r.Refuse(outcomeOf(err), err.Error())

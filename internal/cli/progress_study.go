@@ -9,22 +9,20 @@ import (
 	"dlock/internal/study"
 )
 
-// watch shows the progress of a search on a terminal until stop is called.
-func (a *app) watch(p *study.Progress) (stop func()) {
-	bar, began, quit := a.progress(""), time.Now(), make(chan struct{})
-	go func() {
-		for {
-			select {
-			case <-quit:
-				return
-			case now := <-time.After(progressEvery):
-				bar.show(func() string { return searchProgress(p, now.Sub(began)) })
-			}
+// watch shows the progress of the sweeps and searches that run with o, until stop is called.
+func (a *app) watch(o *study.Options) (stop func()) {
+	p := &study.Progress{}
+	cells := a.progress("cells")
+	search := a.task(func(elapsed time.Duration) string {
+		if _, slices, _ := p.Done(); slices == 0 {
+			return ""
 		}
-	}()
+		return searchProgress(p, elapsed)
+	})
+	o.Progress, o.Progressing = cells.at, p
 	return func() {
-		quit <- struct{}{}
-		bar.stop()
+		cells.stop()
+		search.stop()
 	}
 }
 
@@ -41,7 +39,7 @@ func searchProgress(p *study.Progress, elapsed time.Duration) string {
 		s += fmt.Sprintf(" by %s states", study.Grouped(big.NewInt(n)))
 	}
 	if p.FindingWitnesses() {
-		return s + fmt.Sprintf(", finding the smallest, %s so far", elapsed.Round(time.Second))
+		return s + ", finding the smallest"
 	}
 	if n := members - before; n > 0 && members < study.ManyMembers {
 		s += fmt.Sprintf(", %s a second", study.Grouped(big.NewInt(int64(float64(n)/elapsed.Seconds()))))
@@ -53,5 +51,5 @@ func searchProgress(p *study.Progress, elapsed time.Duration) string {
 		}
 		return s + fmt.Sprintf(", about %s left", left.Round(time.Second))
 	}
-	return s + fmt.Sprintf(", %s so far", elapsed.Round(time.Second))
+	return s
 }
