@@ -31,3 +31,15 @@ func TestScriptsAreWhole(t *testing.T) {
 		}
 	}
 }
+
+// lean would take the text of an inner template for code, and remove its spaces.
+func TestScriptsHaveNoNestedTemplates(t *testing.T) {
+	literal := regexp.MustCompile("'[^'\n]*'|`[^`]*`")
+	for _, name := range append([]string{"report.js"}, modules...) {
+		for _, text := range literal.FindAllString(replaced(asset(name), remarks, ""), -1) {
+			if text[0] == '`' && strings.Count(text, "${") > strings.Count(text, "}") {
+				t.Errorf("%s: a template inside %s", name, text)
+			}
+		}
+	}
+}

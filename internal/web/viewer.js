@@ -252,7 +252,7 @@ class Viewer {
       return make('section', {}, make('h2', {}, this.runs.length > 1 ? `Laws so far, ${named(run)}` : 'Laws so far'),
         make('ul', {}, ...laws.map((law) => make('li', {class: law.kind + (law.step === steps[r] ? ' changed' : '')},
           make('span', {class: 'flag'}, String(law.number)), make('strong', {}, law.name), ' ', ...worded(this.quiz?.open() ? '' : law.says)))),
-        make('p', {class: 'kept'}, `${run.unjudged ? `Not judged: ${run.unjudged.join(', ')}. No violation seen` : laws.length > 0 ? 'Kept' : 'All kept'}: ${kept.sort().join(', ')}`));
+        make('p', {class: 'kept'}, (run.unjudged ? `Not judged: ${run.unjudged.join(', ')}. No violation seen: ` : laws.length > 0 ? 'Kept: ' : 'All kept: ') + kept.sort().join(', ')));
     }));
   }
 
