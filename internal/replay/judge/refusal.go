@@ -66,22 +66,30 @@ func (j *Judge) refuseConflict(b *block, d *dsl.Diagnostic) {
 	b.refuse([]replay.Refusal{cause})
 }
 
-// conflicting lists, by error code, the words that can conflict with an adapter's settings. The compiler reports one side of a conflict,
-// which has no line if it is the adapter's.
-var conflicting = map[string][]string{
-	dsl.CodeSessionJudge:  {"judge", "connect"},
-	dsl.CodeSharedPermits: {"shared", "permits", "judge"},
-	dsl.CodeQuorumRange:   {"quorum", "servers"},
-	dsl.CodeLimit:         {"permits", "servers"},
-	dsl.CodeQueue:         {"waiting", "servers", "tokens"},
+// conflicting returns the words that can conflict with an adapter's settings under an error code. The compiler reports one side of a
+// conflict, which has no line if it is the adapter's.
+func (b *block) conflicting(code string) []string {
+	switch code {
+	case dsl.CodeSessionJudge:
+		return []string{"judge", "connect"}
+	case dsl.CodeSharedPermits:
+		return []string{"shared", "permits", "judge"}
+	case dsl.CodeQuorumRange:
+		return []string{"quorum", "servers"}
+	case dsl.CodeLimit:
+		return []string{"permits", "servers"}
+	case dsl.CodeQueue:
+		if !b.Program.Settings.JudgesQueue() {
+			return []string{"judge"}
+		}
+		return []string{"waiting", "servers", "tokens"}
+	}
+	return nil
 }
 
 // causeOf returns the word of the schedule that leads to a compile error, with its line if it is part of a step.
 func (b *block) causeOf(d *dsl.Diagnostic) replay.Refusal {
-	words, line := conflicting[d.Code], d.Span.Start.Line
-	if d.Code == dsl.CodeQueue && !b.Program.Settings.JudgesQueue() {
-		words = []string{"judge"}
-	}
+	words, line := b.conflicting(d.Code), d.Span.Start.Line
 	for _, s := range b.settings() {
 		if s.Span.Start.Line == line && s.Name != profile.Setting {
 			words = slices.Concat(words, []string{s.Name})
