@@ -105,7 +105,7 @@ func newApp(s Streams) *app {
 	a.outFile, _ = s.Out.(*os.File)
 	a.errFile, _ = s.Err.(*os.File)
 	if isTerminal(a.errFile) {
-		a.status = &statusLine{out: a.errFile, columns: a.width(a.errFile)}
+		a.status = &statusLine{out: &sink{w: a.errFile}, columns: a.width(a.errFile)}
 		a.err.status = a.status
 		if isTerminal(a.outFile) {
 			a.out.status = a.status

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"sync"
@@ -21,7 +20,7 @@ const (
 // A nil statusLine shows nothing.
 type statusLine struct {
 	mu      sync.Mutex
-	out     io.Writer
+	out     *sink
 	columns int
 	tasks   []*progress // the outermost first
 	quiet   time.Time   // since when nothing else was printed

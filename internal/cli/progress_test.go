@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -12,7 +11,7 @@ func TestProgress(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var screen strings.Builder
 		a := newApp(Streams{Out: &screen, Err: &screen})
-		a.status = &statusLine{out: &screen, columns: 51}
+		a.status = &statusLine{out: &sink{w: &screen}, columns: 51}
 		a.err.status = a.status
 		after := func(d time.Duration, want string) {
 			t.Helper()
@@ -37,7 +36,7 @@ func TestProgress(t *testing.T) {
 		after(progressAfter, "\r4s  1 of 4 scripts (25 %)  5 of 10 cells of a file\x1b[K")
 		cells.stop()
 
-		fmt.Fprintln(a.err, "a warning")
+		a.eprintf("a warning\n")
 		after(progressAfter/2, "\r\x1b[Ka warning\n")
 		after(progressAfter, "\r6s  1 of 4 scripts (25 %)\x1b[K")
 		scripts.stop()
