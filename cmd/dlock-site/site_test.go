@@ -3,13 +3,16 @@
 package main
 
 import (
+	"encoding/ascii85"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
+	"dlock/internal/disk"
 	"dlock/internal/testutil/effort"
 	"dlock/internal/testutil/webtest"
 	"dlock/internal/web"
@@ -19,7 +22,7 @@ import (
 const (
 	maxCore = 2_090_000 // packed, as it goes over the wire; it misses its budget of 1.9 MB (docs/performance.md)
 	maxPage = 700_000   // before the server packs it
-	maxFile = 2_810_000 // the page as one file
+	maxRest = 247_500   // of the page as one file, without its core
 )
 
 // TestSite builds the site, holds it to its size and lets a browser do with it what people do.
@@ -31,6 +34,8 @@ func TestSite(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	core := files[slices.IndexFunc(files, func(f disk.File) bool { return f.Path == web.CoreFile })]
+	maxFile := maxRest + ascii85.MaxEncodedLen(len(core.Text))
 	for _, f := range append(files, oneFile) {
 		limit := map[string]int{"index.html": maxPage, web.CoreFile: maxCore, "playground.html": maxFile}[f.Path]
 		t.Logf("%s: %d bytes", f.Path, len(f.Text))
